@@ -26,9 +26,10 @@
 #include "node/claims/hospital/countersigning/decision_countersigner.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/draft_bills.h"
-#include "node/claims/hospital/duplicates/rejected_files.h"
 #include "node/claims/insurer/cases/case_routes.h"
 #include "node/claims/insurer/cases/case_tasks.h"
+#include "node/claims/hospital/inbox/inbox_migration.h"
+#include "node/claims/hospital/inbox/inbox_routes.h"
 #include "node/claims/insurer/cases/death_warnings.h"
 #include "node/claims/insurer/cases/payout_checker.h"
 #include "node/claims/insurer/decisions/claim_agent.h"
@@ -222,7 +223,6 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::optional<UnfiledEncounters> stays;
   std::unique_ptr<ClaimFiler> filings;
   std::optional<ReportedStays> reported;
-  std::optional<UnsentDischarges> unsent;
   std::unique_ptr<DischargeReporter> discharges;
   std::unique_ptr<RecordSender> sender;
   std::unique_ptr<DeliveryReceiver> receiver;
@@ -245,7 +245,6 @@ struct InstitutionParts::State : Base, InstitutionStores {
   regions::Exporter exporter{services, region_directory, monitor};
   regions::RegionAccounts region_accounts{services, region_directory, exporter};
   std::optional<Counter> counter;
-  std::optional<DraftBills> drafts;
   std::optional<regions::Office> office;
   std::optional<MoneyTasks> money_tasks;
   std::unique_ptr<BillDeposits> deposits;
@@ -336,11 +335,9 @@ Result<void> InstitutionParts::State::open_discharges() {
                           {std::bind_front(&DeathWarnings::answer, &*death_warnings),
                            std::bind_front(&DeathWarningSender::answer, &warning_sender)});
   reported.emplace(services, *stays, claimants);
-  TRY(UnsentDischarges waiting,
-      UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));
-  unsent.emplace(std::move(waiting));
+  TRY(move_into_inbox(services));
   discharges = std::make_unique<DischargeReporter>(
-      services, DischargeReporter::Stores{claimants, *stays, *reported, *unsent}, *filings,
+      services, DischargeReporter::Stores{claimants, *stays, *reported}, *filings,
       std::bind_front(&BureauClient::confirm, &bureaus),
       [this](const contracts::ClaimPayload& bill) {
         return bureaus.compare(bill).value_or(std::vector<BillFault>());
@@ -395,7 +392,6 @@ Result<void> InstitutionParts::State::open_claims() {
   countersign = std::make_unique<DecisionCountersigner>(
       services, [this](const ClaimId& claim) { work.enqueue(claim); }, contents.get(),
       fetch_escrow);
-  drafts.emplace(services, *reported);
   counter.emplace(SplitReader{services, *contents, *stays, *filings},
                   Previewer{services, *contents, counter_exchange, bureaus}, *reported,
                   countersign->stays(), exporter);
@@ -543,7 +539,6 @@ Next InstitutionParts::State::update_warnings() {
   monitor.set_problem("storage key", reencryption.warning(wall_clock()));
   monitor.set_problem("local rows", local->rows().problem());
   monitor.set_problem("personal accounts", plain_accounts_warning(config.data_directory));
-  monitor.set_problem("rejected stays", rejected_stays_warning(*local));
   return Next::within(1'000);
 }
 
@@ -689,8 +684,9 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  act_routes(),
                  stay_routes(*all.reported, *all.stays, *all.filings, *all.counter),
                  all.counter->routes(),
+                 draft_routes(),
+                 inbox_routes(),
                  journal_routes(*all.counter),
-                 all.drafts->routes(),
                  phone_routes(*all.phones),
                  my_routes(*all.phones, *all.letter_counter),
                  notice_routes(*all.notices, *all.phones),

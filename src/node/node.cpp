@@ -14,7 +14,6 @@
 #include "net/https_server.h"
 #include "net/pem_identity.h"
 #include "net/text_server.h"
-#include "node/claims/hospital/drafts/bill_file.h"
 #include "node/consortium/administration/backup_list.h"
 #include "node/consortium/governance/governance_routes.h"
 #include "node/consortium/governance/network_card.h"
@@ -335,11 +334,10 @@ Result<void> Node::State::open_api() {
       {resource_routes(), institution->routes(), console_routes(institution->services(), *feed)});
   routes = with_list_of_routes(joined({routes, token_routes(*tokens, routes)}));
   TRY(ApiDescription description, describe_routes(routes));
-  api = std::make_unique<Api>(
-      institution->services(), institution->api_parts(), *transactions, known_certified,
-      fingerprint, std::move(routes), std::move(description),
-      std::bind_front(&Tokens::admit, &*tokens), institution->open_office(fingerprint),
-      std::bind_front(note_refused_request, std::cref(institution->api_parts().discharges)));
+  api = std::make_unique<Api>(institution->services(), institution->api_parts(), *transactions,
+                              known_certified, fingerprint, std::move(routes),
+                              std::move(description), std::bind_front(&Tokens::admit, &*tokens),
+                              institution->open_office(fingerprint));
   net::TlsIdentity identity;
   identity.certificate_der = to_bytes(certificate->view());
   identity.private_key_der = key->clone();

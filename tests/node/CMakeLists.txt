@@ -19,7 +19,7 @@ baolian_test(baolian_node_verify_test LABEL unit
   ALONE replica/pruner_test.cpp consortium/verify_chain_test.cpp runtime/verify_files_test.cpp
   LINK baolian::node baolian::sim nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_discharges_test LABEL unit
-  SOURCES claims/claim_index_test.cpp claims/claim_order_test.cpp claims/corrections_at_desk_test.cpp claims/decision_countersigner_test.cpp claims/claim_filer_test.cpp insurance/policy_forms_test.cpp claims/discharges_test.cpp claims/recompute_test.cpp claims/standing_decisions_test.cpp insurance/public_contents_test.cpp interfaces/hash_index_test.cpp runtime/services_test.cpp ../ledger/fixture.cpp
+  SOURCES claims/claim_index_test.cpp claims/claim_order_test.cpp claims/corrections_at_desk_test.cpp claims/decision_countersigner_test.cpp claims/claim_filer_test.cpp insurance/policy_forms_test.cpp claims/discharges_test.cpp claims/inbox_test.cpp claims/version_order_test.cpp claims/recompute_test.cpp claims/standing_decisions_test.cpp insurance/public_contents_test.cpp interfaces/hash_index_test.cpp runtime/services_test.cpp ../ledger/fixture.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_large_network_test LABEL unit
   SOURCES audit/large_network_test.cpp

@@ -37,6 +37,9 @@ struct Bill {
   double amount = 200.50;
   std::string admitted = day + "T08:00:00+08:00";
   std::string hour = "11";  ///< of the discharge
+  std::string replaces{};   ///< an invoice's number
+  std::string updated{};    ///< meta.lastUpdated
+  bool is_cancelled = false;
 
   std::string text() const {
     const std::string names = "https://baolian.example/fhir/NamingSystem/";
@@ -55,20 +58,24 @@ struct Bill {
         {"class", {{"code", "IMP"}}},
         {"subject", {{"reference", "Patient/p1"}}},
         {"period", {{"start", admitted}, {"end", day + "T" + hour + ":00:00+08:00"}}}};
-    const json claim = {
-        {"resourceType", "Claim"},
-        {"id", "c1"},
-        {"identifier", numbers},
-        {"status", "active"},
-        {"use", "claim"},
-        {"type", {{"coding", {{{"code", "institutional"}}}}}},
-        {"patient", {{"reference", "Patient/p1"}}},
-        {"total", money},
-        {"item",
-         {{{"sequence", 1},
-           {"productOrService", {{"coding", {{{"system", "urn:x"}, {"code", "A1"}}}}}},
-           {"net", money},
-           {"encounter", {{{"reference", "Encounter/e1"}}}}}}}};
+    json claim = {{"resourceType", "Claim"},
+                  {"id", "c1"},
+                  {"identifier", numbers},
+                  {"status", is_cancelled ? "cancelled" : "active"},
+                  {"use", "claim"},
+                  {"type", {{"coding", {{{"code", "institutional"}}}}}},
+                  {"patient", {{"reference", "Patient/p1"}}},
+                  {"total", money},
+                  {"item",
+                   {{{"sequence", 1},
+                     {"productOrService", {{"coding", {{{"system", "urn:x"}, {"code", "A1"}}}}}},
+                     {"net", money},
+                     {"encounter", {{{"reference", "Encounter/e1"}}}}}}}};
+    if (!updated.empty()) claim["meta"]["lastUpdated"] = updated;
+    if (!replaces.empty()) {
+      claim["related"][0]["claim"]["identifier"]["value"] = replaces;
+      claim["related"][0]["relationship"]["coding"][0]["code"] = "prior";
+    }
     return json{
         {"resourceType", "Bundle"},
         {"type", "collection"},
@@ -100,24 +107,68 @@ struct Hospital : test::HospitalNode {
                           std::bind_front(subjects_of_stay, std::cref(services()))};
   ClaimFiler filings{services(), stays, claimants, *notices};
   ReportedStays reported{services(), stays, claimants};
-  UnsentDischarges unsent = UnsentDischarges::open(path("unsent"), services().keys).value();
-  DischargeReporter reporter{services(), {claimants, stays, reported, unsent}, filings};
+  std::optional<DischargeReporter> running{
+      std::in_place, services(), DischargeReporter::Stores{claimants, stays, reported}, filings};
+  DischargeReporter& reporter = *running;
 
-  DischargeOutcome report(const Bill& bill, const GateOptions& gate = {}) {
-    auto done = reporter.report(bill.text(), fhir::BaseCostItem::leave_out, ok(),
-                                DischargeReporter::kWaitMs, {}, gate);
+  /// The reporter forgets all that it has not stored.
+  void restart() {
+    running.emplace(services(), DischargeReporter::Stores{claimants, stays, reported}, filings);
+  }
+  static BillRequest request_of(std::string_view file) {
+    const auto member = numbered<MemberId>(7);
+    return {.file = file, .options = {.sender = member}, .member = member};
+  }
+  Result<DischargeReport> send(const std::string& file) {
+    return reporter.receive(request_of(file));
+  }
+  /// The node stores the file, and cannot report it yet.
+  void queue(const std::string& file) {
+    BillRequest request = request_of(file);
+    request.network = fail(Errc::not_certified, "no quorum");
+    (void)reporter.receive(request);
+  }
+  DischargeOutcome report(const Bill& bill, std::optional<Hash> accept = {},
+                          std::optional<std::uint64_t> bill_version = {}) {
+    const std::string file = bill.text();
+    BillRequest request = request_of(file);
+    request.accept = accept;
+    request.options.bill_version = bill_version;
+    auto done = reporter.receive(request);
     INFO((done ? std::string() : done.error().context));
     REQUIRE(done.has_value());
     REQUIRE(done->outcomes.size() == 1);
     return done->outcomes.front();
   }
-  /// A clerk looks at the bill's faults, and confirms it.
+  Hash fingerprint_of(const DischargeOutcome& stopped) const {
+    return services().tasks.fingerprint(stopped.task.value()).value();
+  }
+  std::vector<StaffTask> open_tasks() const {
+    std::vector<StaffTask> out;
+    for (const char* const name : kBillTaskKinds) {
+      const TaskKind& kind = *services().tasks.kind_named(name);
+      const auto subjects = kind.subjects(std::nullopt, 10'000).value();
+      for (const Hash& subject : subjects) {
+        if (const auto task = services().tasks.open_task(kind, subject).value())
+          out.push_back(*task);
+      }
+    }
+    return out;
+  }
+  std::size_t stored_files() const {
+    return services().store.keys(kInboxFiles, std::nullopt, 10'000).value().size();
+  }
+  /// A clerk insists on the bill: she names the reported version if she must, and accepts all.
   std::string result_of(const Bill& bill) {
-    GateOptions clerk;
-    clerk.member = numbered<MemberId>(7);
-    DischargeOutcome out = report(bill, clerk);
-    clerk.anyway = clerk.sender.is_selected = true;
-    if (out.code == "bill_has_faults") out = report(bill, clerk);
+    DischargeOutcome out = report(bill);
+    std::optional<std::uint64_t> version;
+    if (out.code == "bill_has_faults" && !out.task) {
+      const auto stay = contracts::find_encounter(services().state(), out.encounter);
+      version = stay ? stay->payload.version : 0;
+      out = report(bill, std::nullopt, version);
+    }
+    for (int turn = 0; turn < 2 && out.code == "bill_has_faults" && out.task; ++turn)
+      out = report(bill, fingerprint_of(out), version);
     return out.outcome + (out.code.empty() ? "" : " " + out.code) +
            (out.is_repeated ? " repeated" : "") + (out.is_corrected ? " corrected" : "");
   }
@@ -162,6 +213,8 @@ struct Hospital : test::HospitalNode {
     erase_all(kBills);
     erase_all(kStaysOfBills);
     erase_all(kStayTimes);
+    erase_all(kStayInboxes);
+    erase_all(kInboxMessages);
     for (const auto& file : std::filesystem::directory_iterator(path("vault/records"))) {
       std::filesystem::remove(file);
     }

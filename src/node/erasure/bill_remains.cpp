@@ -10,6 +10,7 @@
 #include "crypto/random.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/claims/hospital/discharges/unfiled_encounters.h"
+#include "node/claims/hospital/inbox/inbox_store.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/corrected_reports.h"
@@ -24,7 +25,6 @@
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/tables/bill_risk.h"
 #include "node/runtime/tables/destruction_tables.h"
-#include "node/runtime/tables/draft_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -117,7 +117,7 @@ Result<void> clear_drafts(const Services& services, const EncounterId& stay, Tim
                           Changes& changes) {
   const auto person = ClaimantIndex(services.store).find(stay);
   if (!person) return ok();
-  TRY(discard_drafts_of(services.store, *person, erased_at, services.clock(), changes));
+  TRY(forget_unreported_bills(services, *person, erased_at, changes));
   return ok();
 }
 

@@ -7,6 +7,7 @@
 #include "crypto/random.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/common/claim_index.h"
+#include "node/claims/hospital/inbox/inbox_store.h"
 #include "node/erasure/erasable_records.h"
 #include "node/erasure/erasure_status.h"
 #include "node/erasure/record_destroyer.h"
@@ -16,7 +17,6 @@
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/tables/destruction_tables.h"
-#include "node/runtime/tables/draft_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -44,7 +44,7 @@ Result<std::set<RecordId>> ask_for_records(const ApiCall& call, const char* comm
 /// Nothing is removed before the caller commits `removal`.
 Result<std::uint64_t> count_drafts(const Services& services, const std::string& number,
                                    Changes& removal) {
-  return discard_drafts_of(services.store, number, TimeMs{UINT64_MAX}, services.clock(), removal);
+  return forget_unreported_bills(services, number, TimeMs{UINT64_MAX}, removal);
 }
 
 /// An empty list for a mistyped number would look as if nothing were stored.

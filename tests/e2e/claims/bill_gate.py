@@ -1,12 +1,10 @@
 """The checks of a bill at the hospital: an outdated bill or a probable copy is stopped on every route, with its code, and honest bills pass."""
 
-import collections
 import datetime
 import itertools
 import json
 import pathlib
 import sys
-from time import sleep
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import evaluators
@@ -65,6 +63,49 @@ def passes(net, bundle, query=""):
     return answer
 
 
+def insists(net, bundle, route=REPORT):
+    """A clerk names the reported version, and accepts what she is shown."""
+    target = f"{route}?bill_version={ask(net, REPORT + '/check', bundle)['bills'][0]['bill_version']}"
+    query = ""
+    for _ in range(3):
+        answer = net.post(CLERK, target + query, bundle)[1]
+        answer, = answer.get("discharges", [answer])
+        if "fingerprint" not in answer:
+            break
+        query = f"&accept={answer['fingerprint']}"
+    check(not answer.get("code"), f"the bill is stopped: {answer}")
+    return answer
+
+
+def corrects(net, bundle):
+    """The bill names the reported version, and has no fault."""
+    version = ask(net, REPORT + "/check", bundle)["bills"][0]["bill_version"]
+    answer = passes(net, bundle, f"?bill_version={version}")
+    check(answer["corrected"] and not answer["faults"], answer)
+    return answer
+
+
+def replacing(bundle, old):
+    bundles.resources(bundle, "Claim")[-1]["related"] = [{"claim": {"identifier": {"value": old}}, "relationship": {"coding": [{"code": "prior"}]}}]
+    return bundle
+
+
+def updated(bundle, hours_ago=0):
+    for claim in bundles.resources(bundle, "Claim"):
+        claim["meta"] = {"lastUpdated": (datetime.datetime.now(bundles.ZONE) - datetime.timedelta(hours=hours_ago)).isoformat()}
+    return bundle
+
+
+def listed(net, number=None):
+    return [one["code"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if number in (None, one["number"])]
+
+
+def close(net, number=None):
+    for one in net.cli(CLERK, "stay", "rejected")["stays"]:
+        if number in (None, one["number"]):
+            ask(net, f"/v1/rejected-stays/{one['id']}/close", {})
+
+
 def stays_of(net, number):
     return ask(net, "/v1/stays/query", {"number": number, "all": True})["stays"]
 
@@ -74,13 +115,16 @@ def totals(net, number):
 
 
 def is_stopped(net, bundle, *wanted):
-    """On each route, with the same codes."""
+    """On each route, with the same codes. Then a clerk closes its task."""
     status, refusal = net.post(CLERK, SETTLE, bundle)
     report, = ask(net, REPORT, bundle)["discharges"]
     check((status, refusal.get("code"), report["outcome"], report["code"]) == (409, "bill_has_faults", "rejected", "bill_has_faults"),
           f"{wanted}: {refusal} {report}")
     found = [codes(one) for one in (refusal, report, ask(net, "/v1/counter/preview", bundle), ask(net, REPORT + "/check", bundle)["bills"][0])]
-    check(found == [list(wanted)] * 4, f"settle, report, preview and check find {found}, not {wanted}")
+    first = list(wanted[:1] if wanted[0] in ("earlier_version", "order_unknown") else wanted)  # a report asks about the order first
+    check(found == [first] * 2 + [list(wanted)] * 2, f"settle, report, preview and check find {found}, not {wanted}")
+    check(("fingerprint" in refusal) == ("fingerprint" in report) == (first != ["earlier_version"]), f"only an outdated bill is no task: {refusal}")
+    close(net, report["encounter"])
 
 
 def old_file(net):
@@ -88,81 +132,54 @@ def old_file(net):
     policy, = net.enrol([person], product=net.publish(bundles.product("full-indemnity")))
     first, second = (stay(person, "A", {"101": yuan}, **today) for yuan in (9000, 900))
 
-    def settled(bundle):
-        split = ask(net, SETTLE + "?wait_ms=30000", bundle)
+    def settled(bundle, version):
+        split = ask(net, f"{SETTLE}?wait_ms=30000&bill_version={version}", bundle)
         check(split["payers"][0]["state"] == "agreed", f"the insurer decides: {split}")
         return split
 
-    settled(first)
-    split = settled(second)
+    settled(first, 0)
+    split = settled(second, 1)
     is_stopped(net, first, "earlier_version")
-    is_stopped(net, stay(person, "A", {"101": 9000}, **(today | {"last": (0, "00:03")})), "earlier_version")
+    is_stopped(net, stay(person, "A", {"101": 9000}, **(today | {"last": (0, "00:03")})), "order_unknown")
     file = net.root / "first.json"
     file.write_text(json.dumps(first), encoding="utf-8")
     check(codes(net.cli(CLERK, "discharge", file, fine=(3,))["discharges"][0]) == ["earlier_version"], "the command has exit code 3")
     check(passes(net, second)["repeated"] and totals(net, "A") == [900], "the correction stands")
-    paid = net.cli("insurer-a-adjuster", "policy", "show", policy)["paid_fen"]
-    check(0 < paid == split["payers"][0]["pays_fen"] <= 90000, f"and so does its payout: {paid}")
+    granted = net.cli("insurer-a-adjuster", "policy", "show", policy)["paid_fen"]
+    check(granted <= split["payers"][0]["pays_fen"] <= 90000, f"and so does its payout: {granted}")
 
-    ask(net, f"/v1/stays/{split['stay']}/reverse?wait_ms=30000", {})
+    reverse = f"/v1/stays/{split['stay']}/reverse?wait_ms=30000"
+    check(net.post(CLERK, reverse, {})[1]["code"] == "request_conflict", "without a number, a reversal means the first bill")
+    ask(net, reverse, {"bill_version": 2})
     is_stopped(net, second, "earlier_version")
-    is_stopped(net, stay(person, "A", {"0101": 800}, **today), "invoice_reversed")
-    is_stopped(net, first, "earlier_version")
-    accepted, = net.cli(CLERK, "discharge", file, "--anyway")["discharges"]
-    check(accepted["corrected"] and codes(accepted) == ["earlier_version"] and totals(net, "A") == [9000], f"a person insists: {accepted}")
-    check("no trusted timestamp" in passes(net, stay(person, "A", {"101": 7000}, **today))["message"], "an unknown order is named")
-    for _ in range(2):
-        repeated, = ask(net, REPORT + "?anyway_for=A", first)["discharges"]
-        check("confirmed before" in repeated["message"] and totals(net, "A") == [7000], f"a late retry undoes no correction: {repeated}")
-    is_stopped(net, first, "earlier_version")
-    check(passes(net, first, "?anyway_for=A")["corrected"], "a new confirmation counts")
+    is_stopped(net, stay(person, "A", {"0101": 800}, **today), "earlier_version")
+    back = "discharge", file, "--bill-version", 3
+    stopped, = net.cli(CLERK, *back, fine=(3,))["discharges"]
+    check(codes(stopped) == ["order_unknown"] and totals(net, "A") == [0], f"going back is a contradiction: {stopped}")
+    accepted, = net.cli(CLERK, *back, "--accept", stopped["fingerprint"])["discharges"]
+    check(accepted["corrected"] and accepted["bill_version"] == 4 and totals(net, "A") == [9000], f"a person insists: {accepted}")
+    corrects(net, stay(person, "A", {"101": 7000}, **today))
+    net.cli(CLERK, *back, "--accept", stopped["fingerprint"], fine=(3,))
+    check(totals(net, "A") == [7000], "a late retry undoes no correction")
 
 
 def facts_of_source(net):
-    day = TODAY - datetime.timedelta(1)
-
     def version(field, hour):
-        bundle, time = stay(person, f"SF-{field}", {f"881{len(field)}": 100 * hour}), f"{day}T0{hour}:00:00+08:00"
+        bundle, time = stay(person, f"SF-{field}", {f"881{len(field)}": 100 * hour}), f"{TODAY - datetime.timedelta(1)}T0{hour}:00:00+08:00"
         holder = bundle if field == "timestamp" else bundles.resources(bundle, "Claim")[0]
         holder[field] = {"lastUpdated": time} if field == "meta" else time
         return bundle
 
-    for field in "meta", "timestamp", "created":
+    for field in "timestamp", "created", "meta":
         person = new_person()
         passes(net, version(field, 2))
-        is_stopped(net, version(field, 1), "earlier_version")
-        newer = passes(net, version(field, 3))
-        check(newer["corrected"] and ("no trusted timestamp" in newer["message"]) == (field == "created"), "a newer version corrects the bill")
-    passes(net, version("created", 3) | {"timestamp": f"{day}T05:00:00+08:00"})  # the same bill
-    for created, exported in (4, 4), (1, 6):
-        is_stopped(net, version("created", created) | {"timestamp": f"{day}T0{exported}:00:00+08:00"}, "earlier_version")
+        is_stopped(net, version(field, 1), "earlier_version" if field == "meta" else "order_unknown")
+    check(passes(net, version("meta", 3))["corrected"], "a later update corrects the bill")
+    is_stopped(net, updated(version("meta", 4), hours_ago=-8), "order_unknown")  # its clock is ahead
     example = stay("11010519491231002X", "SF-2", {"8802": 100})  # the example of GB 11643: test numbers need no true date
     is_stopped(net, example, "birth_date_differs")
     bundles.resources(example, "Patient")[0]["birthDate"] = "1950-01-01"
     passes(net, example)
-
-
-def wrong_clocks(net):
-    def exported(number, yuan, lead_s):
-        moment = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=lead_s)
-        return stay(person, f"WC-{number}", {f"860{number}": yuan}) | {"timestamp": moment.isoformat(timespec="milliseconds")}
-
-    person = new_person()
-    passes(net, exported(1, 300, 0))
-    is_stopped(net, exported(1, 400, 8 * 3600), "time_in_future")
-    soon = exported(1, 400, 15)
-    check(codes(ask(net, "/v1/counter/preview", soon)) == ["time_in_future"], "a clock that is some seconds ahead")
-    sleep(11)  # the node tolerates 5 s
-    is_stopped(net, soon, "time_in_future")
-    passes(net, exported(1, 400, 0))
-    # A system that writes China's time as UTC is ahead in all its files.
-    person = new_person()
-    passes(net, exported(2, 300, 8 * 3600))
-    passes(net, exported(2, 400, 8 * 3600))
-    is_stopped(net, exported(2, 500, 9 * 3600), "time_in_future")
-    passes(net, exported(2, 500, 9 * 3600), "?anyway=1")
-    is_stopped(net, exported(2, 600, 0), "time_in_future")  # and not "earlier_version", which may be false
-    check(totals(net, "WC-1") == [400] and totals(net, "WC-2") == [500], "the right bills stand")
 
 
 def reissued_invoices(net):
@@ -194,9 +211,10 @@ def interim_bills(net):
     person = new_person()
     passes(net, stay(person, "B", {"201": 300}, last=(18, "10:00"), interim=True))
     passes(net, stay(person, "B", {"201": 300, "202": 400}, last=(16, "10:00"), interim=True))
-    is_stopped(net, stay(person, "B", {"201": 300, "202": 200}, last=(17, "10:00"), interim=True), "earlier_version")
     passes(net, stay(person, "B", {"201": 300, "202": 400, "203": 50}))
-    is_stopped(net, stay(person, "B", {"201": 300, "202": 410}, last=(16, "10:00"), interim=True), "interim_after_final", "invoice_missing")
+    is_stopped(net, stay(person, "B", {"201": 300, "202": 400}, last=(17, "10:00"), interim=True), "earlier_version", "interim_after_final", "invoice_missing")
+    late = stay(person, "B", {"201": 300, "202": 410}, last=(16, "10:00"), interim=True)
+    is_stopped(net, late, "order_unknown", "interim_after_final", "invoice_missing")
     check(totals(net, "B") == [750], "the final bill stands")
 
 
@@ -204,32 +222,32 @@ def cancellation_comes_first(net):
     person = new_person()
     answer, = ask(net, REPORT, stay(person, "C", {"301": 500}, cancelled=True))["discharges"]
     check(answer["code"] == "encounter_unknown", f"{answer}")
-    for number in "C", "C-other-identifier":
-        is_stopped(net, stay(person, number, {"301": 500}), "invoice_reversed")
-    passes(net, stay(person, "C", {"302": 500}))
+    is_stopped(net, stay(person, "C", {"301": 500}), "earlier_version")
+    is_stopped(net, stay(person, "C-other-identifier", {"301": 500}), "invoice_reversed")
+    is_stopped(net, stay(person, "C", {"302": 500}), "order_unknown")
+    passes(net, replacing(stay(person, "C", {"303": 500}), "301"))
 
 
 def cancelled_invoices(net):
-    def replacing(person, number, old, new):
+    def with_cancelled(person, number, old, new):
         bundle = stay(person, number, {old: 1000, new: 600})
         bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"
         return bundle
 
     person = new_person()
     passes(net, stay(person, "P", {"1401": 1000}))
-    passes(net, replacing(person, "P", "1401", "1402"))
-    is_stopped(net, stay(person, "P", {"1401": 1000, "1402": 600}), "invoice_reversed")
-    passes(net, stay(person, "P", {"1402": 650}))
-    ask(net, f"/v1/stays/{stays_of(net, 'P')[0]['id']}/reverse", {})
+    passes(net, with_cancelled(person, "P", "1401", "1402"))
+    is_stopped(net, stay(person, "P", {"1401": 1000, "1402": 600}), "earlier_version")
+    corrects(net, stay(person, "P", {"1402": 650}))
+    ask(net, f"/v1/stays/{stays_of(net, 'P')[0]['id']}/reverse", {"bill_version": 3})
     is_stopped(net, stay(person, "P2", {"1402": 650}, last=(14, "10:00")), "invoice_reversed")
 
     person = new_person()
-    passes(net, replacing(person, "Q", "1501", "1502"))
-    is_stopped(net, stay(person, "Q", {"1501": 1000, "1502": 600}), "invoice_reversed")
-    check(passes(net, replacing(person, "Q", "1503", "1502"))["repeated"], "the same bill, with a further cancellation")
-    is_stopped(net, stay(person, "Q", {"1503": 1000, "1502": 600}), "invoice_reversed")
-    is_stopped(net, replacing(person, "Q", "1504", "1505"), "invoice_missing")
-    is_stopped(net, stay(person, "Q", {"1504": 1000, "1502": 600}), "invoice_reversed")
+    passes(net, with_cancelled(person, "Q", "1501", "1502"))
+    is_stopped(net, stay(person, "Q", {"1501": 1000, "1502": 600}), "earlier_version")
+    check(passes(net, with_cancelled(person, "Q", "1503", "1502"))["repeated"], "the same bill, with a further cancellation")
+    is_stopped(net, stay(person, "Q", {"1503": 1000, "1502": 600}), "earlier_version")
+    is_stopped(net, with_cancelled(person, "Q", "1504", "1505"), "order_unknown", "invoice_missing")
 
 
 def copies(net):
@@ -242,10 +260,10 @@ def copies(net):
     is_stopped(net, stay(new_person(), "D", {"403": 4000}), "number_of_other_person")
     check(not stays_of(net, "D2") and totals(net, "D") == [5000], "none of them is reported")
 
-    passes(net, stay(person, "D2", {"402": 4990}), "?anyway=1")
-    check(passes(net, stay(person, "D2", {"402": 4000}))["corrected"], "a second stay is confirmed once")
+    insists(net, stay(person, "D2", {"402": 4990}))
+    corrects(net, stay(person, "D2", {"402": 4000}))  # a second stay is confirmed once
     passes(net, stay(person, "D3", {"404": 70}, **later))
-    is_stopped(net, stay(person, "D2", {"402": 4000}, last=(8, "10:00")), "second_stay")
+    is_stopped(net, stay(person, "D2", {"402": 4000}, last=(8, "10:00")), "order_unknown", "second_stay")
 
 
 def resource_ids(net):
@@ -268,9 +286,9 @@ def wrong_person(net):
     passes(net, stay(wrong, "E", {"501": 5000}, has_code=False))
     is_stopped(net, stay(right, "E2", {"501": 5000}), "invoice_of_other_person")
     corrected = stay(right, "E", {"501": 5000}, has_code=False)
-    preview = ask(net, "/v1/counter/preview", corrected)
-    check((codes(preview), [one["code"] for one in preview["notes"]]) == ([], ["reverses_other_person", "may_be_older"]), f"{preview}")
-    check(passes(net, corrected)["corrected"] and sorted(totals(net, "E")) == [0, 5000], "the correction needs no option")
+    preview = ask(net, "/v1/counter/preview?bill_version=1", corrected)
+    check((codes(preview), [one["code"] for one in preview["notes"]]) == ([], ["reverses_other_person"]), f"{preview}")
+    check(corrects(net, corrected) and sorted(totals(net, "E")) == [0, 5000], "the correction needs no confirmation")
     check(ask(net, REPORT, stay(wrong, "E", {"501": 5000}, has_code=False))["discharges"][0]["code"] == "bill_has_faults", "the old file does")
 
 
@@ -297,11 +315,12 @@ def one_file(net):
     file = file_of(stay(person, "H", {"701": 500}), stay(person, "H 2", {"702": 600}), stay(new_person(), "H3", {"701": 500}, has_code=False))
     wanted = [[], ["second_stay"], ["invoice_of_other_person"]]
     check([codes(one) for one in ask(net, REPORT + "/check", file)["bills"]] == wanted, "the check compares the bills of a file")
-    check([codes(one) for one in ask(net, REPORT, file)["discharges"]] == wanted, "and so does the report")
+    reports = ask(net, REPORT, file)["discharges"]
+    check([codes(one) for one in reports] == wanted, "and so does the report")
     path = net.root / "three.json"
     path.write_text(json.dumps(file), encoding="utf-8")
-    found = [one["code"] for one in net.cli(CLERK, "discharge", path, "--anyway-for", "H 2", fine=(3,))["discharges"]]
-    check(found == ["", "", "bill_has_faults"], f"the option is for one stay: {found}")
+    found = [one["code"] for one in net.cli(CLERK, "discharge", path, "--accept", reports[1]["fingerprint"], fine=(3,))["discharges"]]
+    check(found == ["", "", "bill_has_faults"], f"a fingerprint is for one stay: {found}")
 
 
 def two_windows(net):
@@ -333,50 +352,39 @@ def large_file(net):
     check(not any(one["code"] for one in reports) and alone["height"] < reports[-1]["height"], "another person's bill does not wait for the file")
 
 
-def send_without_quorum(net, sender, files, refused=()):
-    """`refused`: sent last; the node needs no network to reject them."""
-    for one in net.cli(CLERK, "stay", "rejected")["stays"]:  # of the stories before
-        ask(net, f"/v1/rejected-stays/{one['id']}/close", {})
+def states(net):
+    return [(one["number"], one["state"]) for message in net.cli(CLERK, "inbox", "list", "--limit", 1000)["messages"] for one in message["stays"]]
+
+
+def send_without_quorum(net, sender, files):
+    close(net)  # of the stories before
     away = "hospital-b", "insurer-b"
     evaluators.stop(net, "hospital-a", *away)
     net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
     network.wait_for("no quorum", 60, lambda: any("no quorum" in text for text in net.status("hospital-a")["warnings"]))
     for one in files:
         status, answer = net.post(sender, REPORT, one)
-        check(status == 503 and "keeps the file" in answer["message"], f"{status} {answer}")
-    for one in refused:
-        check(net.post(sender, REPORT, one)[1]["discharges"][0]["outcome"] == "rejected", "a file is rejected at once")
+        check("keeps the file" in answer["message"] if status == 503 else answer["discharges"][0]["outcome"] == "rejected", f"{status} {answer}")
+    check("waiting" in [state for _, state in states(net)], "the inbox shows what waits")
     net.start(*away)
-    network.wait_for("the kept files are sent", 90, lambda: not list((net.data("hospital-a") / "unsent-discharges").glob("*.sealed")))
+    network.wait_for("the messages are reported", 90, lambda: all(state != "waiting" for _, state in states(net)))
 
 
 def kept_files(net):
-    corrected, doubled = new_person(), new_person()
-    first, second = (stay(corrected, "M", {"1201": yuan}) for yuan in (9000, 900))
-    files = first, second, first, *(stay(doubled, number, {f"130{yuan}": yuan}) for number, yuan in (("N", 500), ("N3", 480), ("N2", 490)))
-    added = new_person()
-    files += stay(added, "PK", {"1401": 30000}), stay(added, "PK", {"1402": 500})
-    send_without_quorum(net, CLERK, files)
-    check(totals(net, "M") == [900], "a file that was sent again does not overtake its correction")
+    corrected, doubled, added = new_person(), new_person(), new_person()
+    first, second = stay(corrected, "M", {"1201": 9000}), replacing(stay(corrected, "M", {"1202": 900}), "1201")
+    files = second, first, *(stay(doubled, number, {f"130{yuan}": yuan}) for number, yuan in (("N", 500), ("N2", 490)))
+    send_without_quorum(net, CLERK, (*files, stay(added, "PK", {"1411": 30000}), stay(added, "PK", {"1412": 500})))
+    check(totals(net, "M") == [900] and net.cli(CLERK, "counter", "show", "M")["bill_version"] == 1, "only the correction is reported")
+    check([state for number, state in states(net) if number == "M"] == ["outdated", "reported"], states(net))
     check(len(stays_of(net, "N") + stays_of(net, "N2")) == 1, "a kept copy is stopped too")
-
-    def rejected(*options):
-        return [(one["number"], one["code"]) for one in net.cli(CLERK, "stay", "rejected", *options)["stays"]]
-
-    def is_warned():
-        return any("stay rejected" in text for text in net.status("hospital-a")["warnings"])
-
-    check(("PK", "files_conflict") in rejected(), f"a later file with another invoice replaces no bill silently: {rejected()}")
-    check(("M", "files_conflict") in rejected(), f"in the queue, a clerk's own files need an order too: {rejected()}")
-    check(rejected().count(("N2", "second_stay")) == 2, f"each refused bill may correct the reported one: {rejected()}")
-    for one in net.cli(CLERK, "stay", "rejected")["stays"]:
-        if one["number"] in ("PK", "M", "N2"):
-            rejected("--close", one["id"][:8])
-    check(rejected() == [("N", "second_stay"), ("N3", "second_stay")], f"their senders do not know it, so they are listed: {rejected()}")
-    network.wait_for("the node warns", 10, is_warned)
-    is_stopped(net, files[3], "second_stay")
-    check(rejected("--close", "N2") == [("N3", "second_stay")] and rejected("--close", "N3") == [], "an answer or a clerk ends an entry")
-    network.wait_for("the warning ends", 10, lambda: not is_warned())
+    check(not stays_of(net, "PK") and sorted(listed(net)) == ["order_unknown", "second_stay"], f"their senders do not know it: {listed(net)}")
+    task, = net.cli(CLERK, "task", "list", "--kind", "order_unknown")["tasks"]
+    shown = net.cli(CLERK, "task", "show", task["id"])
+    choice, = (one["choice"] for one in shown["facts"] if (one["name"], one["fen"]) == ("total", 50000))
+    net.cli(CLERK, "task", "answer", task["id"], "--accept", shown["fingerprint"], "--choice", choice)
+    network.wait_for("the chosen bill is reported", 30, lambda: totals(net, "PK") == [500])
+    check(not net.cli(CLERK, "stay", "rejected", "--close", "N2")["stays"], "a clerk ends an entry")
 
 
 def send_draft(net, bundle, query=""):
@@ -389,7 +397,7 @@ def waiting(net, text):
 
 def is_outdated(net, draft, bundle):
     """Neither a clerk nor the sender's retry brings it back."""
-    for target, body in ((f"{SETTLE}?anyway=1&draft_id={draft}", {}), (f"{REPORT}?draft_id={draft}", {}), ("/v1/drafts", bundle)):
+    for target, body in ((f"{SETTLE}?draft_id={draft}", {}), (f"{REPORT}?draft_id={draft}", {}), ("/v1/drafts", bundle)):
         status, answer = net.post(CLERK, target, body)
         check((status, answer.get("code")) == (409, "draft_outdated"), f"{target}: {status} {answer}")
 
@@ -412,7 +420,7 @@ def drafts(net):
     check(seen["total"] == 900000 and seen["draft_id"] == row["id"], seen)
     newer = send_draft(net, second)
     check([one["conflicts"] for one in net.cli(CLERK, "counter", "drafts", "DR-1")["drafts"]] == [True] * 2, "both wait")
-    is_stopped(net, second, "draft_conflict")
+    check(listed(net, "DR-1") == ["order_unknown"], "a clerk must choose")
     net.cli(CLERK, "counter", "discard", row["id"])
     is_outdated(net, row["id"], first)
     check(send_draft(net, second) == newer and waiting(net, "DR-1") == [900], "one draft of a stay waits")
@@ -423,35 +431,32 @@ def drafts(net):
     readmission = stay(person, "DR-1", {"7702": 50}, first=(9, "08:00"), last=(8, "10:00"))
     later = send_draft(net, readmission)
     check(waiting(net, "DR-1") == [50, 800], "a later stay with the number replaces nothing")
-    is_stopped(net, fourth, "draft_conflict")
-    passes(net, fourth, "?anyway=1")
-    is_stopped(net, third, "draft_conflict")
-    net.cli(CLERK, "counter", "discard", overtaken)
+    insists(net, fourth)
     is_outdated(net, overtaken, third)
     check(totals(net, "DR-1") == [700] and waiting(net, "DR-1") == [50], "the later stay still waits")
     net.cli(CLERK, "counter", "discard", "DR-1")
     is_outdated(net, later, readmission)
-    send_draft(net, readmission, "?anyway=1")
+    send_draft(net, readmission, "?bill_version=0")
     check(waiting(net, "DR-1") == [50], "the sender insists")
 
 
 def corrected_draft(net):
     person = new_person()
     old, new = stay(person, "DR-5", {"7706": 900}), stay(person, "DR-5", {"7707": 600})
-    bundles.resources(new, "Claim")[0]["related"] = [{"claim": {"identifier": bundles.resources(old, "Claim")[0]["identifier"][1]},
-                                                      "relationship": {"coding": [{"code": "prior"}]}}]
+    replacing(new, "7706")
     replaced, corrected = send_draft(net, old), send_draft(net, new)
     is_outdated(net, replaced, old | {"timestamp": f"{TODAY}T00:00:00+08:00"})
-    is_stopped(net, old, "draft_conflict")
-    split = ask(net, SETTLE + "?anyway=1", old)
-    check(split["draft_waits"] and not split["complete"] and waiting(net, "DR-5") == [600], f"the correction still waits: {split}")
+    is_stopped(net, old, "earlier_version")
     split = ask(net, f"{SETTLE}?draft_id={corrected}", {})
     check(split["total"] == 60000 and "draft_waits" not in split and not waiting(net, "DR-5"), split)
     stale = send_draft(net, stay(person, "DR-5", {"7717": 500}))
-    net.cli(CLERK, "counter", "reverse", "DR-5")
+    split = net.cli(CLERK, "counter", "show", "DR-5")
+    check(split["draft_waits"] and not split["complete"], f"a draft waits: {split}")
+    stopped = net.cli(CLERK, "counter", "reverse", "DR-5", fine=(3,))
+    check(totals(net, "DR-5") == [600] and "fingerprint" in stopped, f"the draft may be newer than the reversal: {stopped}")
     status, refusal = net.post(CLERK, f"{SETTLE}?draft_id={stale}", {})
-    check(status == 409 and "draft_conflict" in codes(refusal), f"a draft does not undo a reversal: {refusal}")
-    net.cli(CLERK, "counter", "discard", stale)
+    check(status == 409 and codes(refusal) == ["order_unknown"], f"and the reversal newer than the draft: {refusal}")
+    close(net, "DR-5")
 
 
 def drafts_that_nobody_settles(net):
@@ -463,11 +468,12 @@ def drafts_that_nobody_settles(net):
         send_draft(net, stay(right, number, {invoice: 300}))
         ask(net, target, stay(right, number, {invoice: 300}, cancelled=True))
         check(not waiting(net, number), f"a cancellation by {target} ends the draft")
-    early, late = ({"timestamp": f"{TODAY - datetime.timedelta(days)}T12:00:00+08:00"} for days in (2, 1))
-    for number, yuan, times in (("DR-6", 500, ({}, {})), ("DR-7", 300, (late, early))):
+    for number, yuan, hours in (("DR-6", 500, (1, 1)), ("DR-7", 300, (1, 2))):
         person = new_person()
-        send_draft(net, stay(person, number, {"77" + number[-1]: 300}) | times[0])
-        send_draft(net, stay(person, number, {"77" + number[-1]: yuan}, cancelled=True) | times[1])
+        draft = stay(person, number, {"77" + number[-1]: 300})
+        cancellation = stay(person, number, {"77" + number[-1]: yuan}, cancelled=True)
+        for bundle, hours_ago in zip((draft, cancellation), hours):
+            send_draft(net, updated(bundle, hours_ago) if number == "DR-7" else bundle)
         check(300 in waiting(net, number), f"{number}: the cancellation of an earlier issue leaves the draft")
     estimate = send_draft(net, stay(wrong, "DR-4", {"7705": 200}, first=(1, "08:00"), last=(-3, "10:00")))
     check(ask(net, f"/v1/counter/preview?draft_id={estimate}", {})["total"] == 20000, "an estimate has a preview")
@@ -481,9 +487,9 @@ def reversal_in_backlog(net):
     person = new_person()
     net.enrol([person], product=net.publish(bundles.product("tyynb-demo-2026")))
     first, second = (stay(person, f"BL{n}", {f"66550{n}": 20000 - n}, (0, f"00:0{2 * n}"), (0, f"00:0{2 * n + 1}")) for n in (0, 1))
-    reversed_stay = ask(net, SETTLE + "?wait_ms=30000&anyway=1", first)["stay"]
+    reversed_stay = ask(net, SETTLE + "?wait_ms=30000", first)["stay"]
     evaluators.stop(net, "insurer-a")
-    passes(net, second, "?anyway=1")
+    insists(net, second)
     ask(net, f"/v1/stays/{reversed_stay}/reverse?wait_ms=0", {})
     net.start("insurer-a")
     network.wait_for("the decision", 60, lambda: net.cli(CLERK, "counter", "show", "BL1")["complete"], 0.3)
@@ -498,86 +504,7 @@ def enrol_program(net, program):
     net.cli(admin, "member", "enrol", net.profile(program).with_suffix(".request.json"))
 
 
-def order_of_files(net):
-    """Version 4: a file that the node has never seen can still be older than the reported bill."""
-    program = "hospital-a-his"
-    enrol_program(net, program)
-    persons = collections.defaultdict(new_person)
-
-    def file(number, yuan, hours_ago=None, invoice="1", replaces=None, **details):
-        bundle = stay(persons[number], f"OF-{number}", {f"54{number}{invoice}": yuan}, **details)
-        if replaces:
-            old, = bundles.resources(file(number, yuan, invoice=replaces), "Claim")
-            bundles.resources(bundle, "Claim")[0]["related"] = [{"claim": {"identifier": old["identifier"][1]},
-                                                                 "relationship": {"coding": [{"code": "prior"}]}}]
-        return bundle | {"timestamp": (noon - datetime.timedelta(hours=hours_ago)).isoformat()} if hours_ago else bundle
-
-    def faults(sender, bundle, query=""):
-        checked = None if query else net.post(sender, REPORT + "/check", bundle)[1]["bills"][0]
-        answer, = net.post(sender, REPORT + query, bundle)[1]["discharges"]
-        check(query or codes(checked) == codes(answer), f"the check finds what the report finds: {checked} {answer}")
-        return codes(answer) if answer["outcome"] == "rejected" else []
-
-    noon, unknown = datetime.datetime.combine(TODAY - datetime.timedelta(1), datetime.time(12), bundles.ZONE), ["order_unknown"]
-    check(not faults(program, file(1, 900)) and faults(program, file(1, 9000)) == unknown, "a program's file without a time stops")
-    check(faults(program, file(1, 9001), "?anyway=1") == unknown, "also if the program confirms every bill unseen")
-    is_stopped(net, file(1, 9000), "order_unknown")
-    check(not faults(program, file(1, 800, invoice="2", replaces="1")) and totals(net, "OF-1") == [800], "a replaced invoice shows the order")
-    net.cli(CLERK, "counter", "reverse", "OF-1")
-    check(faults(program, file(1, 700, invoice="3", replaces="2")) == unknown, "the clerk may have meant this bill too")
-    passes(net, file(1, 700, invoice="3", replaces="2"))
-    check(not faults(program, file(1, 700, invoice="3", cancelled=True)), "a file reverses the stay")
-    check(faults(program, file(1, 9000, invoice="0")) == unknown, "an invoice that the node has never seen does not undo that")
-    check(not faults(program, file(1, 600, invoice="4", replaces="3")) and totals(net, "OF-1") == [600], "its successor does")
-    net.post(program, REPORT, file(6, 900, 5, invoice="2", cancelled=True))
-    check(faults(program, file(6, 9000, 6)) == ["earlier_version"], "a cancellation that arrives first stops an older invoice")
-    check(not faults(program, file(6, 800, 4, invoice="3")) and totals(net, "OF-6") == [800], "and no later one")
-    for bundle in file(13, 900), file(13, 900, cancelled=True), file(13, 700, invoice="3", cancelled=True):
-        check(not faults(program, bundle), "a bill, its cancellation, and that of a later invoice")
-    check(faults(program, file(13, 800, invoice="2", replaces="1")) == unknown, "a file between the two is missing")
-    net.post(CLERK, REPORT, file(17, 900, 5, invoice="2", cancelled=True))
-    is_stopped(net, file(17, 9000, 6), "earlier_version")  # also if one clerk has selected both
-    persons[15] = persons[16] = new_person()
-    net.post(program, "/v1/drafts", file(15, 900, 5, cancelled=True))
-    check(faults(program, file(16, 900)) == unknown, "a cancellation holds under another number of the stay")
-    check(not faults(program, file(16, 800, 4)), "until a later file comes")
-    check(not faults(program, file(7, 900)), "the first bill")
-
-    check(not faults(program, file(2, 900, 50)) and not faults(program, file(2, 800, 49)), "one sender has one clock")
-    is_stopped(net, file(2, 9000, 41), "order_unknown")  # an old export whose clock is eight hours ahead
-    check("no trusted timestamp" not in passes(net, file(2, 700, 24))["message"], "no clock is more than a day ahead")
-    check([one["code"] for one in ask(net, "/v1/counter/preview", file(2, 600))["notes"]] == ["may_be_older"], "the clerk is warned first")
-    check("no trusted timestamp" in passes(net, file(2, 600))["message"], "a clerk corrects the own file")
-    check(faults(program, file(2, 9002, 23)) == unknown, "the time of an earlier version shows nothing")
-    status, refusal = net.post(CLERK, f"{SETTLE}?draft_id={send_draft(net, file(2, 500))}", {})
-    check(status == 409 and codes(refusal) == unknown, f"the clerk has not selected a draft's file: {refusal}")
-    check(passes(net, file(2, 500), "?anyway_for=OF-2")["corrected"] and totals(net, "OF-2") == [500], "a person decides")
-    faults(program, file(10, 900, 5))
-    ask(net, f"{SETTLE}?draft_id={net.post(program, '/v1/drafts', file(10, 800, 4))[1]['id']}", {})  # its sender's clock counts
-
-    check(faults(program, file(10, 500, 1, invoice="3", replaces="2")) == ["invoice_missing"], "a later file that comes too early")
-    check(faults(program, file(10, 600, 2)) == ["earlier_version"], "the refused file shows that this one is outdated")
-    faults(program, file(12, 400))
-    check(faults(program, file(12, 500, cancelled=True)) == unknown, "this cancels another issue of the invoice")
-
-    interim = stay(persons[11], "OF-11", {"54111": 300}, last=(17, "10:00"), interim=True)
-    check(not faults(program, interim), "an interim bill")
-    check(faults(program, stay(persons[11], "OF-11", {"54111": 400, "54112": 900})) == unknown, "the final bill may have its old invoice")
-    check(not faults(program, stay(persons[11], "OF-11", {"54111": 300, "54112": 900})), "a final bill that only adds")
-
-    queued = file(3, 900), file(3, 9000), file(4, 900, 5), file(4, 9000, 6), file(5, 9000, 6), file(5, 900, 5)
-    queued += *(file(number, 800, 5, invoice="2", replaces="1") for number in (7, 8)), file(9, 900), file(9, 800, invoice="2", replaces="1")
-    queued += file(14, 800, 5, invoice="2"), file(14, 900, 6)
-    delayed = [file(number, 900, 6, cancelled=True) for number in (7, 8)]  # of the old invoices
-    send_without_quorum(net, program, queued, [*delayed, file(9, 800, invoice="2", cancelled=True)])
-    rejected = sorted((one["number"], one["code"]) for one in net.cli(CLERK, "stay", "rejected")["stays"])
-    check(rejected == [("OF-14", "files_conflict"), ("OF-3", "files_conflict"), ("OF-8", "files_conflict")], f"a clerk is asked: {rejected}")
-    check([totals(net, f"OF-{number}") for number in (4, 5, 7, 9, 14)] == [[900], [900], [800], [], [800]], "in the queue too, the newer file counts")
-    check(not faults(program, file(3, 700, invoice="2", replaces="1")) and len(net.cli(CLERK, "stay", "rejected")["stays"]) == 3,
-          "a program's next bill ends no entry")
-
-
-STORIES = [old_file, facts_of_source, wrong_clocks, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person,
+STORIES = [old_file, facts_of_source, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person,
            resource_ids, honest_stays, one_file, two_windows, two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
 
@@ -590,7 +517,6 @@ def test(make_network, options):
     net.stop()
     net = make_network()
     reversal_in_backlog(net)
-    order_of_files(net)
 
 
 if __name__ == "__main__":

@@ -3,8 +3,6 @@
 #include <future>
 
 #include "node/reporting_hospital.h"
-#include "node/runtime/store/rejected_stays.h"
-#include "node/runtime/store/store_history.h"
 #include "node/test_store.h"
 
 namespace baolian::node {
@@ -21,6 +19,7 @@ TEST_CASE("a stay that was lost with the disk is reported again", "[node][discha
   for (const auto& row : bills) store.erase(kBills, row.key);
   const auto stays = store.scan(kStaysOfBills, std::nullopt, 10).value();
   for (const auto& row : stays) store.erase(kStaysOfBills, row.key);
+  store.erase(kStayInboxes, stays.front().value.encounter);
   for (const auto& file : std::filesystem::directory_iterator(hospital.path("vault/records"))) {
     std::filesystem::remove(file);
   }
@@ -161,7 +160,7 @@ TEST_CASE("a bill that lost a zero or its code is the same bill", "[node][discha
   CHECK(hospital.result_of({}) == "unfiled");
   CHECK(hospital.result_of({.stay = "8401", .invoice = "840000001"}) ==
         "rejected invoice_already_reported");
-  const DischargeOutcome copy = hospital.report({.stay = "8401", .code = ""});
+  const DischargeOutcome copy = hospital.report({.stay = "Y8401", .code = ""});
   CHECK(copy.code == "encounter_already_reported");
   CHECK(copy.message.find("ZY-8401") != std::string::npos);
   // Another bill, although person, day and amount are the same.
@@ -174,9 +173,8 @@ TEST_CASE("a file that is sent again while the first call runs gets the first re
   const std::string file = Bill().text();
   std::vector<std::future<Result<DischargeReport>>> calls;
   for (int i = 0; i < 4; ++i) {
-    calls.push_back(std::async(std::launch::async, [&hospital, &file] {
-      return hospital.reporter.report(file, fhir::BaseCostItem::leave_out);
-    }));
+    calls.push_back(
+        std::async(std::launch::async, [&hospital, &file] { return hospital.send(file); }));
   }
   int repeated = 0;
   for (auto& call : calls) {
@@ -192,67 +190,22 @@ TEST_CASE("a discharge that meets a cut line is reported when the line is back",
           "[node][discharges]") {
   Hospital hospital;
   hospital.cut_line(true);
-  const Bill old{.amount = 300};
-  const Bill corrected;
+  const Bill old{.invoice = "1", .amount = 300};
+  const Bill corrected{.replaces = "1"};
   for (const Bill& bill : {old, corrected}) {
-    const auto answer = hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out);
+    const auto answer = hospital.send(bill.text());
     REQUIRE_FALSE(answer.has_value());
     CHECK(answer.error().code == Errc::not_certified);
   }
-  CHECK(hospital.unsent.files().size() == 2);
+  CHECK(hospital.stored_files() == 2);
   hospital.cut_line(false);
   hospital.send_kept_files();
-  CHECK(hospital.unsent.files().empty());
+  hospital.send_kept_files();
+  CHECK(hospital.stored_files() == 0);
   CHECK(hospital.result_of(corrected) == "unfiled repeated");
 }
 
-TEST_CASE("a kept file does not report a stay that was cancelled after it", "[node][discharges]") {
-  Hospital hospital;
-  const auto keep = [&](const std::string& file) {
-    hospital.move_clock(10);
-    REQUIRE(hospital.unsent.keep(file, fhir::BaseCostItem::leave_out, hospital.clock(), {}, false));
-  };
-  keep(Bill{.person = kWang}.text());  // only the next version links it to the cancellation
-  keep(Bill().text());
-  const std::string cancelled =
-      std::regex_replace(Bill().text(), std::regex("\"active\""), "\"cancelled\"");
-  const bool is_kept_too = GENERATE(false, true);
-  if (is_kept_too) {
-    keep(cancelled);
-  } else {
-    hospital.move_clock(10);
-    const auto answer = hospital.reporter.report(cancelled, fhir::BaseCostItem::leave_out);
-    REQUIRE(answer.has_value());
-    CHECK(answer->outcomes.front().code == "encounter_unknown");
-  }
-  const Height before = hospital.chain().height();
-  hospital.send_kept_files();
-  CHECK(hospital.unsent.files().empty());
-  CHECK(hospital.chain().height() == before);
-  hospital.move_clock(10);
-  const DischargeOutcome again = hospital.report({});
-  REQUIRE(again.faults.size() == 1);
-  CHECK(again.faults[0].code == "invoice_reversed");
-}
-
-TEST_CASE("a kept file from a backup is listed, and not reported", "[node][discharges]") {
-  Hospital hospital;
-  const TimeMs copied = hospital.clock();
-  REQUIRE(hospital.unsent.keep(Bill().text(), fhir::BaseCostItem::leave_out, copied, {}, false));
-  hospital.move_clock(10);
-  const LocalStore& store = hospital.services().store;
-  store.put(kStoreGaps, {copied, hospital.clock()}, Mark());
-  const Height before = hospital.chain().height();
-  hospital.send_kept_files();
-  CHECK(hospital.unsent.files().empty());
-  CHECK(hospital.chain().height() == before);
-  const auto listed = store.scan(kRejectedStays, std::nullopt, 10).value();
-  REQUIRE(listed.size() == 1);
-  CHECK(listed.front().value.code == "versions_unknown");
-  CHECK(hospital.result_of({}) == "unfiled");
-}
-
-TEST_CASE("a kept file does not take back a later correction of a decided stay",
+TEST_CASE("a repeated bill does not take back a later correction of a decided stay",
           "[node][discharges]") {
   Hospital hospital;
   const Bill first;
@@ -266,17 +219,14 @@ TEST_CASE("a kept file does not take back a later correction of a decided stay",
                  contracts::ClaimPointer{{}, claim});
   const auto named = [&] { return hospital.claimants.later_persons(bill).value(); };
 
-  // The first bill once more, while the line is cut.
-  hospital.move_clock(10);
-  REQUIRE(hospital.unsent.keep(first.text(), fhir::BaseCostItem::leave_out, hospital.clock(), {},
-                               false));
-  hospital.move_clock(10);
   REQUIRE(hospital.result_of({.person = kWang}) == "rejected payable_already_decided");
-  hospital.send_kept_files();
-  CHECK(hospital.unsent.files().empty());
+  hospital.report(first);
   CHECK(named() == std::set<std::string>{kWang});
 
-  hospital.move_clock(10);
+  const DischargeOutcome late = hospital.report({.person = kWang});
+  StayInbox inbox = stay_inbox(hospital.services(), late.encounter).value();
+  answer_stay(inbox, kDiscardChoice);
+  hospital.services().store.put(kStayInboxes, late.encounter, inbox);
   hospital.report(first);
   CHECK(named() == std::set<std::string>{kLi});
 }
@@ -399,7 +349,7 @@ TEST_CASE("corrected days that share one day with the first are no readmission",
     next.code = Bill().code;
   }
   if (is_reversed) std::swap(first, next);
-  CHECK_FALSE(hospital.reporter.report(file_of({first, next}), fhir::BaseCostItem::leave_out));
+  CHECK_FALSE(hospital.send(file_of({first, next})));
   REQUIRE(hospital.result_of(first) == "unfiled");
   CHECK(hospital.result_of(next) == "unfiled corrected");
 }
@@ -473,7 +423,7 @@ TEST_CASE("a stay that may have been reported under another identifier is skippe
   const auto with_file_number = [&](const Bill& bill) {
     json bundle = json::parse(bill.text());
     bundle["entry"][1]["resource"]["identifier"].push_back({{"value", "MR7"}});
-    return hospital.reporter.report(bundle.dump(), fhir::BaseCostItem::leave_out);
+    return hospital.send(bundle.dump());
   };
   const Bill unclear{.invoice = "2", .amount = 90};
   const auto skipped = with_file_number(unclear);
@@ -493,7 +443,7 @@ Result<DischargeReport> report_with_identifier(Hospital& hospital, const std::ve
     json& resource = entry["resource"];
     if (resource["resourceType"] == "Encounter") resource["identifier"] += {{"value", "mr7"}};
   }
-  return hospital.reporter.report(file.dump(), fhir::BaseCostItem::leave_out);
+  return hospital.send(file.dump());
 }
 
 TEST_CASE("versions in one file are found by any identifier", "[node][discharges]") {
@@ -531,8 +481,8 @@ TEST_CASE("a stay is skipped if a reported one had its identifier", "[node][disc
   REQUIRE(report_with_identifier(hospital, {{.stay = "8"}}));
   const Bill older{.stay = "MR7", .invoice = "2", .amount = 90};
   const Bill third{.stay = "6", .invoice = "3", .amount = 70};
-  for (const auto& skipped : {hospital.reporter.report(older.text(), fhir::BaseCostItem::leave_out),
-                              report_with_identifier(hospital, {third})}) {
+  for (const auto& skipped :
+       {hospital.send(older.text()), report_with_identifier(hospital, {third})}) {
     REQUIRE_FALSE(skipped.has_value());
     CHECK(skipped.error().context.find("reported as stay 8:") != std::string::npos);
   }
@@ -549,7 +499,7 @@ TEST_CASE("two versions of a stay in one file are both skipped", "[node][dischar
   const std::string file =
       file_of({{.amount = 4000}, other, {.amount = 9000}, other, {.stay = "9", .amount = 9000}});
   for (const bool is_again : {false, true}) {
-    const auto report = hospital.reporter.report(file, fhir::BaseCostItem::leave_out);
+    const auto report = hospital.send(file);
     REQUIRE(report.has_value());
     CHECK(report->skipped.size() == 3);
     REQUIRE(report->outcomes.size() == 2);
@@ -564,8 +514,7 @@ TEST_CASE("a version that cannot be read does not leave the other one valid",
   Hospital hospital;
   const Bill other{.stay = "9", .person = kWang, .invoice = "2"};
   for (const Bill& unread : {Bill{.amount = 1.005}, Bill{.admitted = "2025-12-20"}}) {
-    const auto report =
-        hospital.reporter.report(file_of({{}, unread, other}), fhir::BaseCostItem::leave_out);
+    const auto report = hospital.send(file_of({{}, unread, other}));
     REQUIRE(report.has_value());
     CHECK(report->skipped.size() == 2);
     CHECK(report->outcomes.size() == 1);

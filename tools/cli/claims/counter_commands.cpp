@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/audit/audit_query.h"
+#include "cli/claims/inbox_commands.h"
 #include "cli/claims/journal_commands.h"
 #include "cli/claims/settlement_commands.h"
 #include "cli/claims/split_screen.h"
@@ -217,13 +218,11 @@ Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
 void add_rejected_command(CLI::App& group, Context& context) {
   auto* rejected = group.add_subcommand("rejected", "Stays whose newest file may not be reported");
   rejected->footer(
-      "The node lists a stay if it has refused a correction or a queued file, or if nothing shows\n"
-      "that its bill is whole and the newest (may_be_older). Compare the stay with the billing\n"
+      "The tasks about bills, as 'baolian task list' has them. Compare the stay with the billing\n"
       "system. Send the right bill, or close the entry if the reported one is right.\n"
-      "An entry without a number stands for unreadable files since that time: have them sent\n"
-      "again, and close it. facts_differ says that the insurers may have used different classes "
-      "or\n"
-      "items: send a bill with the right ones, or check with the insurer and close the entry.\n\n"
+      "An entry without a number stands for an unreadable file: have it sent again, and close it.\n"
+      "facts_differ says that the insurers may have used different classes or items: send a bill\n"
+      "with the right ones, or check with the insurer and close the entry.\n\n"
       "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
   auto* options =
       add_action<CounterOptions>(*rejected, context, ask_for_rejected,
@@ -377,6 +376,7 @@ void add_my_command(CLI::App& group, Context& context, const std::string& name, 
 
 void add_counter_commands(CLI::App& app, Context& context) {
   add_settlement_commands(app, context);
+  add_inbox_commands(app, context);
   add_journal_commands(app, context);
   add_stay_commands(*add_group(app, "stay", "Stays that this hospital reported"), context);
   add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);

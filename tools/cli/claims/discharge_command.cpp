@@ -2,10 +2,12 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <set>
 
 #include "cli/claims/settlement_commands.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/task_commands.h"
 #include "cli/runtime/terminal.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir.h"
@@ -13,7 +15,6 @@
 #include "formats/fhir/text_encoding.h"
 #include "formats/input/dry_run.h"
 #include "formats/input/table.h"
-#include "net/http_target.h"
 
 namespace baolian::cli {
 namespace {
@@ -24,8 +25,8 @@ struct DischargeOptions {
   std::vector<std::string> files;
   bool dry_run = false;
   bool base_cost_item = false;
-  bool anyway = false;
-  std::string anyway_for;
+  std::optional<std::uint64_t> bill_version;
+  std::optional<Hash> accept;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
   std::vector<std::string> person_id_systems;
@@ -190,11 +191,37 @@ void add_payment_options(CLI::App& command, DischargeOptions& options) {
 std::string discharges_target(const DischargeOptions& options) {
   std::string query;
   if (options.base_cost_item) query += "&base_cost_item=1";
-  if (options.anyway) query += "&anyway=1";
-  if (!options.anyway_for.empty())
-    query += "&anyway_for=" + net::percent_encode(options.anyway_for);
+  if (options.bill_version) query += fmt::format("&bill_version={}", *options.bill_version);
   if (!query.empty()) query.front() = '?';
   return "/v1/discharges" + query;
+}
+
+/// The fingerprint of the first rejected stay that a person at a terminal accepts.
+std::optional<std::string> accepted_stay(const json& answer, std::set<std::string>& asked) {
+  for (const json& one : answer.at("discharges")) {
+    if (!one.contains("task") || one.value("code", "") != "bill_has_faults" ||
+        !asked.insert(exact_text_at(one, "fingerprint")).second) {
+      continue;
+    }
+    fmt::print(stderr, "stay {}: {}\n{}", text_at(one, "encounter"), text_at(one, "message"),
+               facts_text(one.at("task")));
+    if (user_agrees("Report the bill of this file?")) return exact_text_at(one, "fingerprint");
+  }
+  return std::nullopt;
+}
+
+Result<json> post_file(ApiClient& client, const std::string& target, const Source& source,
+                       const net::HttpHeaders& headers, std::optional<std::string> accept) {
+  const char* const joint = target.find('?') == std::string::npos ? "?accept=" : "&accept=";
+  std::set<std::string> asked;
+  for (;;) {
+    TRY(const std::string answer, client.send_file(accept ? target + joint + *accept : target,
+                                                   source.text, "application/fhir+json", headers));
+    json parsed = json::parse(answer, nullptr, false);
+    if (parsed.is_discarded()) return fail(Errc::bad_json, "the node's answer is no JSON");
+    accept = can_ask_user() ? accepted_stay(parsed, asked) : std::nullopt;
+    if (!accept) return parsed;
+  }
 }
 
 Result<json> post(Context& context, const DischargeOptions& options) {
@@ -207,20 +234,14 @@ Result<json> post(Context& context, const DischargeOptions& options) {
   TRY(add_payment_statement(context, options, sources.size(), target));
   json out;
   for (const Source& source : sources) {
-    const Result<void> asked =
-        options.anyway || !options.anyway_for.empty()
-            ? ok()
-            : ask_about_order(context, client, source.text, options.base_cost_item);
-    const auto answer =
-        asked ? client.request_text("POST", target, source.text, "application/fhir+json", prefer)
-              : Result<std::string>(asked.error());
+    auto answer = post_file(client, target, source, prefer,
+                            options.accept ? std::optional(options.accept->hex()) : std::nullopt);
     if (!answer) {
       Error error = in_file(answer.error(), source, sources);
       if (!out.is_null()) error.context += "; the files before it were reported";
       return error;
     }
-    json parsed = json::parse(*answer, nullptr, false);
-    if (parsed.is_discarded()) return fail(Errc::bad_json, "the node's answer is no JSON");
+    json parsed = *std::move(answer);
     if (out.is_null()) {
       out = std::move(parsed);
       continue;
@@ -237,6 +258,14 @@ bool has_rejected(const json& answer) {
   return std::any_of(discharges.begin(), discharges.end(), [](const json& discharge) {
     return discharge.value("outcome", "") == "rejected";
   });
+}
+
+void print_rejection(const json& discharge) {
+  print_filled(discharge, "  rejected: {code}\n");
+  if (!discharge.value("message", "").empty()) print_filled(discharge, "  {message}\n");
+  if (!discharge.contains("task") || discharge.value("code", "") != "bill_has_faults") return;
+  fmt::print("{}  To report this bill on these facts, add --accept {}\n",
+             facts_text(discharge.at("task")), exact_text_at(discharge, "fingerprint"));
 }
 
 void print_discharges(const json& answer) {
@@ -271,9 +300,7 @@ void print_discharges(const json& answer) {
       fmt::print("  An insurer may hold such a bill for a check.\n");
     }
     if (discharge.value("outcome", "") == "rejected") {
-      print_filled(discharge, "  rejected: {code}\n");
-      const std::string message = discharge.value("message", "");
-      if (!message.empty()) fmt::print("  {}\n", message);
+      print_rejection(discharge);
     } else if (!discharge.value("message", "").empty()) {
       print_filled(discharge, "  note: {message}\n");
     } else if (discharge.value("outcome", "") == "unfiled" && !is_reversed &&
@@ -302,27 +329,10 @@ void print_discharges(const json& answer) {
 
 }  // namespace
 
-Result<void> ask_about_order(const Context& context, ApiClient& client, const std::string& file,
-                             bool base_cost_item) {
-  if (context.json || !can_ask_user()) return ok();
-  const auto answer = client.request_text(
-      "POST", base_cost_item ? "/v1/discharges/check?base_cost_item=1" : "/v1/discharges/check",
-      file, "application/fhir+json");
-  // The report names the same error, or the node queues the file.
-  const json checked = answer ? json::parse(*answer, nullptr, false) : json();
-  if (!checked.is_object()) return ok();
-  std::string question;
-  const json bills = checked.value("bills", json::array());
-  for (const json& bill : bills) {
-    for (const json& note : bill.value("notes", json::array())) {
-      question += fmt::format("Stay {}, total {}: {}.\n", text_at(bill, "number"),
-                              money_at(bill, "total_fen", ""), text_at(note, "text"));
-    }
-  }
-  const char* const end = bills.size() > 1 ? "Report this file?" : "Report this bill?";
-  if (!question.empty() && !user_agrees(question + end))
-    return fail(Errc::bad_argument, "this file was not sent");
-  return ok();
+void add_bill_version_option(CLI::App& command, std::optional<std::uint64_t>& version) {
+  command.add_option("--bill-version", version,
+                     "the reported version that this bill replaces, as 'counter show' has it;\n"
+                     "with another number nothing is done");
 }
 
 void add_discharge_command(CLI::App& app, Context& context) {
@@ -333,9 +343,10 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "pharmacy sale becomes one report. Where a policy and an effective consent exist, a claim\n"
       "is filed by itself.\n\n"
       "To correct a bill, send the stay again: its claims remain and insurers decide again. A\n"
-      "stay whose Claims are all cancelled is reversed.\n\n"
-      "A bill that may be outdated, or may repeat another stay, is rejected with its faults, and\n"
-      "the exit code is 3. If it is right all the same, send it again with --anyway-for.\n\n"
+      "stay whose Claims are all cancelled is reversed. The file must show what it replaces: by\n"
+      "the old invoice, a later meta.lastUpdated, or --bill-version.\n\n"
+      "A bill that is outdated or has faults is rejected, and the exit code is 3. If it is right\n"
+      "all the same, send it again with --accept and the fingerprint that was shown.\n\n"
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; or the calls of the national insurance interface\n"
@@ -347,9 +358,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
   command->add_option("file", options->files, "FHIR, or national calls; '-' reads standard input")
       ->required();
   command->add_flag("--dry-run", options->dry_run, "read the file only; no node is needed");
-  command->add_flag("--anyway", options->anyway, "report all bills, also those with faults");
-  command->add_option("--anyway-for", options->anyway_for,
-                      "the same for the stay with this number only");
+  add_bill_version_option(*command, options->bill_version);
+  add_accept_option(*command, options->accept);
   command->add_flag("--base-cost-item", options->base_cost_item,
                     "where the items of an invoice are less than its total, add one line of the\n"
                     "difference, named as added: Synthea puts an encounter's base cost into the\n"

@@ -14,6 +14,7 @@
 #include "cli/persons/person_file.h"
 #include "cli/runtime/short_ids.h"
 #include "cli/runtime/task_commands.h"
+#include "cli/runtime/terminal.h"
 #include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/money.h"
@@ -40,12 +41,11 @@ struct SettleOptions {
   std::string wrong_person_paid;
   std::string receipt_tag;
   std::optional<std::uint64_t> bill_version;
+  std::optional<Hash> accept;
   std::string language = "zh";
   std::string reference;
   v1::RegionInput home;
   std::uint32_t wait_ms = 2'000;
-  bool anyway = false;
-  std::optional<Hash> accept;
   bool wrong_person = false;
   bool above_bill = false;
   bool confirm_refund = false;
@@ -89,16 +89,13 @@ void print_cover(const json& answer) {
 }
 
 Result<json> post_counter_bill(Context& context, const SettleOptions& options,
-                               const std::string& target, bool is_report = false) {
+                               const std::string& target) {
   auto bill = options.is_draft
                   ? Result<std::string>(std::string("{}"))
                   : fhir::read_bundle_file(options.file == "-" ? "/dev/stdin" : options.file);
   if (!bill) return fail(bill.error().code, options.file + ": " + bill.error().context);
   TRY(ApiClient client, context.connect());
-  if (is_report && !options.anyway && !options.is_draft)
-    TRY(ask_about_order(context, client, *bill, options.base_cost_item));
-  TRY(const std::string answer,
-      client.request_text("POST", target, *std::move(bill), "application/fhir+json"));
+  TRY(const std::string answer, client.send_file(target, *bill, "application/fhir+json"));
   json out = json::parse(answer, nullptr, false);
   if (!out.is_object()) return fail(Errc::bad_json, "the node's answer is no JSON");
   return out;
@@ -124,7 +121,9 @@ Result<std::string> named_draft(Context& context, const std::string& text) {
 }
 
 Result<json> ask_preview(Context& context, const SettleOptions& options) {
-  v1::PreviewBill::In in{.base_cost_item = options.base_cost_item, .home = options.home};
+  v1::PreviewBill::In in{.base_cost_item = options.base_cost_item,
+                         .home = options.home,
+                         .bill_version = options.bill_version};
   if (options.is_draft) {
     TRY(in.draft_id, named_draft(context, options.file));
   }
@@ -134,8 +133,9 @@ Result<json> ask_preview(Context& context, const SettleOptions& options) {
 }
 
 Result<json> send_draft(Context& context, const SettleOptions& options) {
-  return post_counter_bill(context, options,
-                           v1::target_of<v1::SendDraft>({options.base_cost_item, options.anyway}));
+  return post_counter_bill(
+      context, options,
+      v1::target_of<v1::SendDraft>({options.base_cost_item, options.bill_version, options.accept}));
 }
 
 std::string draft_remarks(const json& draft) {
@@ -143,7 +143,7 @@ std::string draft_remarks(const json& draft) {
   if (draft.value("preview_only", false)) out.push_back("preview only");
   if (draft.value("reversed", false)) out.push_back("reversal");
   if (draft.value("replaces", false)) out.push_back("replaces an older draft");
-  if (draft.value("conflicts", false)) out.push_back("conflicts with another draft");
+  if (draft.value("conflicts", false)) out.push_back("conflicts with another version");
   return listed(out);
 }
 
@@ -200,9 +200,10 @@ void print_previewed_split(const json& answer) {
 Result<json> settle_bill(Context& context, const SettleOptions& options) {
   v1::Settle::In in{.wait_ms = options.wait_ms,
                     .confirm_refund = options.confirm_refund,
-                    .anyway = options.anyway,
+                    .accept = options.accept,
                     .base_cost_item = options.base_cost_item,
-                    .home = options.home};
+                    .home = options.home,
+                    .bill_version = options.bill_version};
   if (!options.refund.empty()) {
     TRY(in.refund, counter_amount(context, options.refund, "--refund"));
   }
@@ -212,7 +213,7 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                 "give the draft's id, which 'baolian counter preview --draft STAY' shows. A stay's "
                 "number could mean a newer bill than you saw");
   }
-  auto out = post_counter_bill(context, options, v1::target_of<v1::Settle>(in), /*is_report=*/true);
+  auto out = post_counter_bill(context, options, v1::target_of<v1::Settle>(in));
   if (out || out.error().code != Errc::closed) return out;
   return fail(Errc::closed,
               "the node did not answer, and the bill may be reported. Send the same "
@@ -328,11 +329,18 @@ Result<json> reverse_bill(Context& context, const SettleOptions& options) {
   v1::Reverse::In in{.wait_ms = options.wait_ms,
                      .wrong_person = options.wrong_person,
                      .confirm_refund = options.confirm_refund,
-                     .bill_version = options.bill_version};
+                     .bill_version = options.bill_version,
+                     .accept = options.accept};
   if (!options.refund.empty()) {
     TRY(in.refund_fen, counter_amount(context, options.refund, "--refund"));
   }
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
+  if (!in.bill_version && !context.json && can_ask_user()) {
+    TRY(const json stay, context.call<v1::ShowStay>(id, {}));
+    fmt::print(stderr, "{}", split_text(stay));
+    if (!user_agrees("Reverse this bill?")) return fail(Errc::rejected, "nothing was done");
+    in.bill_version = number_at(stay, "bill_version");
+  }
   return context.call<v1::Reverse>(id, in);
 }
 
@@ -440,18 +448,21 @@ void add_bill_options(CLI::App& command, SettleOptions& options) {
           "--draft", options.is_draft,
           "in place of a file, name a draft by its id; for a preview also by its stay's number")
       ->excludes("--base-cost-item");
+  add_bill_version_option(command, options.bill_version);
   add_region_options(command, options);
 }
 
 void add_draft_commands(CLI::App& group, Context& context) {
   auto* send = group.add_subcommand("send", "Put a bill on the counter's list of drafts");
   send->footer(
-      "Nothing is reported. The bill replaces drafts that it cancels, and waits for 14 days.\n\n"
+      "Nothing is reported. The bill replaces the drafts that it follows. After 14 days it\n"
+      "becomes a task.\n\n"
       "Example:\n  baolian counter send bill.json");
   auto* options = add_action<SettleOptions>(*send, context, send_draft, print_sent_draft);
   send->add_option("file", options->file, "as for 'counter settle'")->required();
   send->add_flag("--base-cost-item", options->base_cost_item, "as for 'baolian discharge'");
-  send->add_flag("--anyway", options->anyway, "bring back a file that was replaced or discarded");
+  add_bill_version_option(*send, options->bill_version);
+  add_accept_option(*send, options->accept);
 
   auto* list = group.add_subcommand("drafts", "The bills that wait for a clerk");
   list->footer(
@@ -511,7 +522,8 @@ void add_commands_that_report(CLI::App& group, Context& context) {
       "Insurers that decide while the patient is at the counter pay the hospital. Take the rest "
       "from\n"
       "the patient, then run 'counter leave'. A bill with faults is not reported (exit code 3).\n"
-      "The same stay with other content corrects the bill, and must have all its invoices.\n"
+      "A correction has all invoices of the stay, and shows what it replaces: by the old invoice,\n"
+      "a later meta.lastUpdated, or --bill-version.\n"
       "The newest file again changes nothing.\n\n"
       "Examples:\n  baolian counter settle bill.json\n"
       "  baolian counter settle bill.json --region 330200 --form 2026-0412\n"
@@ -519,18 +531,20 @@ void add_commands_that_report(CLI::App& group, Context& context) {
   auto* options = add_action<SettleOptions>(*settle, context, settle_bill, print_split);
   add_bill_options(*settle, *options);
   add_report_options(*settle, *options);
-  settle->add_flag("--anyway", options->anyway, "report a bill that has faults");
+  add_accept_option(*settle, options->accept);
 
   auto* reverse = group.add_subcommand("reverse", "Reverse the whole bill of a stay (冲红)");
   reverse->footer(
       "Insurers get their payouts back. Pay the patient what the screen says, then run 'counter\n"
-      "leave'. A later 'counter settle' gives the stay a bill again.\n\n"
+      "leave'. A later 'counter settle --bill-version' gives the stay a bill again.\n\n"
       "Example:\n  baolian counter reverse ZY-2026-0311");
   options = add_action<SettleOptions>(*reverse, context, reverse_bill, print_split);
   reverse->add_option("stay", options->stay, "its number or id")->required();
   add_report_options(*reverse, *options);
   reverse->add_option("--bill-version", options->bill_version,
-                      "do nothing unless this is the newest version of the bill");
+                      "the version to reverse, which must be the newest; default: 1, or the one\n"
+                      "that a terminal shows");
+  add_accept_option(*reverse, options->accept);
   reverse->add_flag("--wrong-person", options->wrong_person,
                     "the bill was not this person's, who then owes what came by bank.\n"
                     "Also for a stay that is reversed already");

@@ -23,10 +23,8 @@ Result<std::string> named_stay(Context& context, const std::string& text, StayUs
 /// Takes an amount as the screen shows it, or without separators.
 Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option);
 
-/// In a terminal, asks the clerk about each bill of the file that may not be the newest of its
-/// stay. Returns: Errc::bad_argument if the clerk declines.
-Result<void> ask_about_order(const Context& context, ApiClient& client, const std::string& file,
-                             bool base_cost_item);
+/// `--bill-version`, for a command that sends a bill.
+void add_bill_version_option(CLI::App& command, std::optional<std::uint64_t>& version);
 
 /// `stay send`.
 void add_send_command(CLI::App& stay_group, Context& context);

@@ -376,12 +376,19 @@ Result<std::string> ApiClient::request_text(const std::string& method, const std
 void use_stop_dialog(StopDialog dialog) { stop_dialog = std::move(dialog); }
 
 Result<std::string> ApiClient::send_file(const std::string& target, const std::string& file,
-                                         const std::string& content_type) {
-  auto answer = request_text("POST", target, file, content_type);
+                                         const std::string& content_type,
+                                         const net::HttpHeaders& headers) {
+  auto answer = request_text("POST", target, file, content_type, headers);
   const auto fingerprint = answer ? std::nullopt : accepted_at_terminal(answer.error());
   if (!fingerprint) return answer;
-  const char* const joint = target.find('?') == std::string::npos ? "?" : "&";
-  return request_text("POST", target + joint + "accept=" + *fingerprint, file, content_type);
+  // A bill can stop twice: for its order, and then for its faults.
+  std::string next = target;
+  if (const std::size_t at = next.find("accept="); at != std::string::npos) {
+    next.replace(at, next.find('&', at) - at, "accept=" + *fingerprint);
+  } else {
+    next += (next.find('?') == std::string::npos ? "?accept=" : "&accept=") + *fingerprint;
+  }
+  return send_file(next, file, content_type, headers);
 }
 
 Result<json> ApiClient::request_json(const std::string& method, const std::string& target,

@@ -96,7 +96,8 @@ class ApiClient {
                                    net::HttpHeaders headers = {});
   /// A POST of a file. As in request_json(), a terminal shows the facts that stop it, and asks.
   Result<std::string> send_file(const std::string& target, const std::string& file,
-                                const std::string& content_type);
+                                const std::string& content_type,
+                                const net::HttpHeaders& headers = {});
 
  private:
   ApiClient(net::HttpsClient http, std::unique_ptr<crypto::Signer> signer, ChainId chain,

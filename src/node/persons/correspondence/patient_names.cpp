@@ -96,7 +96,7 @@ bool corrects_name(const Services& services, const contracts::RecordRef& bill,
   if (file.name.empty() || contracts::is_erased(services.state(), bill.record)) return false;
   const auto kept = patient_on_bill(services, bill);
   return !kept || (kept->name != file.name && kept->corrected < file.arrived &&
-                   (file.anyway || kept->replaced != hidden_spelling(services, file.name)));
+                   (file.names_version || kept->replaced != hidden_spelling(services, file.name)));
 }
 
 std::string correct_patient_name(const Services& services, const EncounterId& stay,
@@ -116,7 +116,8 @@ std::string correct_patient_name(const Services& services, const EncounterId& st
   }
   if (!kept || kept->corrected == TimeMs{}) return {};
   if (kept->name != file.name)
-    return "the patient's name stays as a later file has it; --anyway (anyway=1) takes this one";
+    return "the patient's name stays as a later file has it; --bill-version (bill_version) takes "
+           "this one";
   const bool reaches_all = send_corrected_name(services, stay, bill, *kept);
   if (kept->replaced.is_zero()) return {};
   return reaches_all ? "the patient's name is corrected"

@@ -59,7 +59,7 @@ void keep_patient_name(const Services& services, const EncounterId& stay,
 struct RepeatedName {
   std::string name;
   TimeMs arrived;
-  bool anyway = false;  ///< also if it is the name that the last correction has replaced
+  bool names_version = false;  ///< so it counts also if the last correction has replaced it
 };
 bool corrects_name(const Services& services, const contracts::RecordRef& bill,
                    const RepeatedName& file);

@@ -266,8 +266,7 @@ std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
 
 Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions,
          Height recovered_at, const Hash& certificate_fingerprint, std::vector<ApiRoute> routes,
-         ApiDescription description, TokenCheck check_token, OpenRoute open_route,
-         RefusalHandler on_refusal)
+         ApiDescription description, TokenCheck check_token, OpenRoute open_route)
     : services_(services),
       parts_(std::move(parts)),
       transactions_(transactions),
@@ -282,8 +281,7 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
       routes_(std::move(routes)),
       description_(std::move(description)),
       check_token_(std::move(check_token)),
-      open_route_(std::move(open_route)),
-      on_refusal_(std::move(on_refusal)) {}
+      open_route_(std::move(open_route)) {}
 
 Api::~Api() { stop(); }
 
@@ -534,9 +532,7 @@ LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) {
   }
   const auto finish = [this, &route](const ApiCall& call, const auto& rest) {
     const ServedMember served(call.member.member.id);
-    net::HttpResponse out = route_response(route, rest(), call);
-    if (out.status >= 400) on_refusal_(route, call.http, call.member, out.status);
-    return with_chain_headers(std::move(out), only_asks(call.http));
+    return with_chain_headers(route_response(route, rest(), call), only_asks(call.http));
   };
   return [finish, kept = job.shared_from_this()](std::function<Result<std::string>()> rest) {
     kept->pool.add([finish, kept, rest = std::move(rest)] {
@@ -571,12 +567,9 @@ net::HttpResponse Api::answer_signed(Job& job) {
   if (!member) return error_response(member.error());
   if (route == nullptr) return no_route(path);
   if (!route->in_upgrade_mode) {
-    // Not passed to on_refusal_, which would put the stays of the file on a clerk's list.
     if (const auto allowed = allow_business(); !allowed) return error_response(allowed.error());
   }
-  net::HttpResponse out = answer_member(*route, *member, token ? PublicKey{} : *key, job);
-  if (out.status >= 400) on_refusal_(*route, request, *member, out.status);
-  return out;
+  return answer_member(*route, *member, token ? PublicKey{} : *key, job);
 }
 
 /// `key`: zero for a token.

@@ -40,10 +40,6 @@ struct ApiDescription {
 using TokenCheck = std::function<Result<PublicKey>(std::string_view token, const net::HttpRequest&,
                                                    const ApiRoute*)>;
 
-/// Sees each error that a member gets from a route, with its HTTP status, before it is sent.
-using RefusalHandler = std::function<void(const ApiRoute&, const net::HttpRequest&,
-                                          const contracts::MemberState&, unsigned status)>;
-
 /// Threads: four pools, which grow as needed. Writes wait until they are certified: up to a minute
 /// if the network has no quorum. The second pool is for accesses, which wait for their block
 /// without a thread. The third is for questions and pre-signed transactions, which never queue
@@ -52,7 +48,7 @@ class Api {
  public:
   Api(const Services& services, ApiParts parts, SubmissionQueue& transactions, Height recovered_at,
       const Hash& certificate_fingerprint, std::vector<ApiRoute> routes, ApiDescription description,
-      TokenCheck check_token, OpenRoute open_route, RefusalHandler on_refusal);
+      TokenCheck check_token, OpenRoute open_route);
   ~Api();
 
   /// The handler for net::HttpsServer. Stop the server before destroying this object.
@@ -107,7 +103,6 @@ class Api {
   mutable Result<std::string> openapi_ = std::string();
   const TokenCheck check_token_;
   const OpenRoute open_route_;
-  const RefusalHandler on_refusal_;
   KeptRequests kept_{services_};
   std::atomic<std::size_t> waiting_{0};
   std::atomic<std::size_t> waiting_accesses_{0};  ///< for their block, without a thread

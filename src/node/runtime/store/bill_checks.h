@@ -33,7 +33,7 @@ struct MarkedFile {
 /// a stay or, because a file may have no stay yet, the hash of a stay number or an ID number.
 using StayMarks = Table<std::pair<EncounterId, Salt>, Mark>;
 using FileMarks = Table<std::pair<Salt, Salt>, MarkedFile>;
-/// What each version of a bill charges, also one that a newer file has overtaken.
+/// Of release 0.4: what each version of a bill charges.
 inline constexpr StayMarks kChargesOfBills{225, "charges_of_bills", TableClass::work};
 /// The totals that a stay's receipt has had.
 inline constexpr StayMarks kReceiptTotals{226, "receipt_totals", TableClass::work};
@@ -64,7 +64,7 @@ struct CallHistory {
   FIELDS(CallHistory){FIELD(calls, at_most(kCallsMax), "of the national interface, sorted")};
 };
 
-/// By stay number: the calls of the newest file. By record list: those of that version.
+/// Of release 0.4, by a keyed hash of the record list: the calls of that version.
 inline constexpr Table<Salt, CallHistory> kCallHistories{189, "call_histories",
                                                          TableClass::permanent};
 

@@ -1,4 +1,4 @@
-/// Stays of kept files that were rejected when their sender no longer waited for the answer.
+/// Queued stays that release 0.4 rejected. The node makes them tasks when it starts.
 #pragma once
 
 #include <string>

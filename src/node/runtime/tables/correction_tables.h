@@ -8,11 +8,11 @@
 
 namespace baolian::node {
 
-/// By a keyed hash of the stay number and the kind of time: how the reported file dates itself. The
-/// kind "clock lead" is a duration: how far that date was ahead of this node's clock.
+/// Of release 0.4, by a keyed hash of the stay number and the kind of time: how the reported file
+/// dates itself.
 inline constexpr Table<Salt, TimeMs> kSourceTimes{157, "source_times", TableClass::permanent};
-/// By a version of a bill or a draft (claims/duplicates/bill_order.h), and a member who has sent
-/// it: the time of that file's export; zero if it states none.
+/// Of release 0.4, by a version of a bill or a draft, and a member who has sent it: the time of
+/// that file's export; zero if it states none.
 inline constexpr Table<std::pair<Salt, MemberId>, TimeMs> kBillSenders{169, "bill_senders",
                                                                        TableClass::permanent};
 /// By the start of their day: rows on the chain with an access that was another person's
@@ -23,7 +23,7 @@ inline constexpr Table<std::pair<TimeMs, LogMark>, Mark> kMisreportedRows{158, "
 inline constexpr Table<Commitment, Mark> kDecisionsOnOtherFacts{251, "decisions_on_other_facts",
                                                                 TableClass::permanent};
 
-/// Why a clerk must check the reported bill of a stay (claims/duplicates/bill_conflicts.h).
+/// Why a clerk must check the reported bill of a stay (claims/hospital/inbox/bill_tasks.h).
 struct BillConflict {
   Version<1> version{};
   std::string number{};

@@ -1,5 +1,4 @@
-/// Bills that wait for a clerk (claims/drafts). A restore erases them: a backup
-/// does not show which were replaced after it.
+/// The drafts of release 0.4. The node moves them into its inbox when it starts.
 #pragma once
 
 #include <array>
@@ -106,24 +105,5 @@ inline constexpr Table<DraftId, std::string> kDraftFiles{167, "draft_files", Tab
 /// So that a sender's late retry does not bring an old draft back.
 inline constexpr Table<DraftId, EndedDraft> kEndedDrafts{168, "ended_drafts",
                                                          TableClass::transient};
-
-inline void erase_draft(const DraftKey& key, Changes& changes) {
-  changes.erase(kDrafts, key);
-  changes.erase(kDraftFiles, key.second);
-}
-
-/// Removes the person's drafts that arrived until then, and counts them.
-inline Result<std::uint64_t> discard_drafts_of(const LocalStore& store, const std::string& person,
-                                               TimeMs until, TimeMs now, Changes& changes) {
-  TRY(const auto rows, store.scan(kDrafts, std::nullopt, LocalStore::kAllRows));
-  std::uint64_t count = 0;
-  for (const auto& [key, draft] : rows) {
-    if (draft.person != person || draft.arrived > until) continue;
-    erase_draft(key, changes);
-    changes.put(kEndedDrafts, key.second, {{}, DraftState::discarded, now});
-    ++count;
-  }
-  return count;
-}
 
 }  // namespace baolian::node

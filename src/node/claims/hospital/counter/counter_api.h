@@ -4,6 +4,7 @@
 #include "contracts/adjudication/payout.h"
 #include "node/claims/hospital/counter/preview.h"
 #include "node/claims/hospital/counter/split.h"
+#include "node/claims/hospital/inbox/inbox_api.h"
 #include "node/runtime/api/typed_route.h"
 #include "node/runtime/tasks/tasks_api.h"
 
@@ -192,7 +193,7 @@ struct PreviewBill {
       .method = "POST",
       .path = "/v1/counter/preview",
       /// The file has one stay. In `faults`, `invoice` and `item` count from 0. `notes` can have
-      /// `reverses_other_person` and `may_be_older`, and with a region `not_sent`.
+      /// `reverses_other_person`, and with a region `not_sent`.
       .summary = "Who would pay what of a bill. Nothing is reported.",
       .roles = {Role::data_officer},
       .retry = Retry::runs_again,
@@ -203,11 +204,13 @@ struct PreviewBill {
     bool base_cost_item = false;
     RegionInput home = {};
     std::string draft_id = {};
+    std::optional<std::uint64_t> bill_version = {};
 
     FIELDS(In){
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_INPUTS(home),
         INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
+        BILL_VERSION_INPUT,
     };
   };
   using Out = NamedPreview;
@@ -229,20 +232,22 @@ struct Settle {
     std::uint64_t wait_ms = kSplitWaitMs;
     std::optional<std::uint64_t> refund = {};
     bool confirm_refund = false;
-    bool anyway = false;
+    std::optional<Hash> accept = {};
     bool base_cost_item = false;
     RegionInput home = {};
     std::string draft_id = {};
+    std::optional<std::uint64_t> bill_version = {};
 
     FIELDS(In){
         INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
               .max = kSplitWaitMaxMs),
         INPUT(refund, "what the hospital pays back in all, minor units"),
         INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
-        INPUT(anyway, "reports the bill in spite of its faults"),
+        ACCEPT_INPUT,
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_INPUTS(home),
         INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
+        BILL_VERSION_INPUT,
     };
   };
   using Out = ReportedSplit;
@@ -267,6 +272,7 @@ struct Reverse {
     bool wrong_person = false;
     bool confirm_refund = false;
     std::optional<std::uint64_t> bill_version = {};
+    std::optional<Hash> accept = {};
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
@@ -275,7 +281,8 @@ struct Reverse {
         INPUT(refund_fen, "what the hospital pays back in all", .max = contracts::kExpenseMax),
         INPUT(wrong_person, "the bill was reported for the wrong person"),
         INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
-        INPUT(bill_version, "as the clerk saw it; `request_conflict` if the stay has another bill"),
+        INPUT(bill_version, "that it cancels, by default 1; `request_conflict` for another one"),
+        ACCEPT_INPUT,
     };
   };
   using Out = ReportedSplit;

@@ -18,9 +18,8 @@
 #include "node/claims/hospital/counter/looks.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
+#include "node/claims/hospital/discharges/stay_persons.h"
 #include "node/claims/hospital/drafts/bill_file.h"
-#include "node/claims/hospital/duplicates/bill_conflicts.h"
-#include "node/claims/hospital/duplicates/late_files.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -82,7 +81,7 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
   if (Steady::now() < end) services.submitter.wait_until(have_answered, end);
 }
 
-/// Why the report would be rejected, also with `anyway`.
+/// Why the report would be rejected in any case.
 std::optional<BillFault> rejection_fault(const ExaminedBill& bill) {
   const ReportedStays::Place& place = bill.place;
   if (place.is_ambiguous && place.earlier && place.earlier->bill == Hash{}) {
@@ -137,10 +136,10 @@ constexpr contracts::Words kSettledHere{
     "患者在本地有保单，本次就诊在本地结算；参保地的保单需凭纸质材料申请理赔",
     "a policy of this region settles the stay, so policies at home need a claim on paper"};
 
-Error refuse_for_faults(const ApiCall& call, const std::vector<BillFault>& faults,
-                        std::string_view why) {
-  call.faults = std::make_shared<const nlohmann::json>(api::answer_json(faults));
-  return refuse(ApiCode::bill_has_faults, why);
+Error refuse_for_faults(const ApiCall& call, const DischargeOutcome& outcome) {
+  call.faults = std::make_shared<const nlohmann::json>(api::answer_json(outcome.faults));
+  Error out = refuse(ApiCode::bill_has_faults, outcome.message);
+  return outcome.task ? stop_request(call, *outcome.task, std::move(out)) : out;
 }
 
 BillFault region_note(const char* code, const contracts::Words& words) {
@@ -197,6 +196,34 @@ Result<void> record_look_at_books(const ApiCall& call, const EncounterId& stay) 
   TRY(call.node.monitor.expect_blocks());
   TRY(call.services.access.record_question(call.member, "counter show", stay.hex()));
   return ok();
+}
+
+/// Cancels the invoices of this version of the stay's bill.
+Result<DischargeOutcome> send_reversal(const ApiCall& call, const v1::Reverse::In& in,
+                                       const contracts::ClaimPayload& bill, std::uint32_t version) {
+  fhir::Discharge reversal = reversal_of(bill, bill.person.value);
+  TagScope tags(call.services);
+  TRY(ask_for_stays(call.services, {reversal}, tags));
+  const auto earlier = call.node.discharges.reported().place_of(reversal.payload, {}).earlier;
+  if (!earlier || earlier->encounter != in.stay) {
+    return fail(Errc::request_conflict,
+                "another stay has the same number, person and time; send this one's bill with "
+                "its invoices cancelled");
+  }
+  reversal.payload.invoices = bill.invoices;
+  const Bytes file = contracts::encode_bill(reversal.payload);
+  const MemberId& member = call.member.member.id;
+  TRY(DischargeReport report,
+      call.node.discharges.receive({.file = as_text(file),
+                                    .options = {.route = BillRoute::reverse,
+                                                .sender = member,
+                                                .bill_version = version,
+                                                .refund = in.refund_fen,
+                                                .is_refund_confirmed = in.confirm_refund,
+                                                .is_of_other_person = in.wrong_person},
+                                    .member = member,
+                                    .accept = in.accept}));
+  return std::move(report.outcomes.front());
 }
 
 }  // namespace
@@ -273,7 +300,6 @@ Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& s
   if (!out) return amounts_error(out.error());
   TRY(call.reach_certified(call.services.chain.height(), std::chrono::seconds(2)));
   add_reasons(*out, Steady::now() + kReasonsWait);
-  note_known_version(call.services, stay, out->bill_version, call.member.member.id);
   return out;
 }
 
@@ -312,7 +338,7 @@ Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
       in.after ? api::id_from<EncounterId>(*in.after, "'after'") : EncounterId());
   TRY(services.access.record_question(call.member, "counter show", ""));
   v1::ListStays::Out out;
-  TRY(const bool has_unread, has_unassigned_file(services));
+  TRY(const bool has_unread, has_unassigned_message(services));
   if (has_unread) out.has_unread_files = true;
   std::vector<EncounterId> finished;
   const auto end = Steady::now() + kReasonsWait;
@@ -365,7 +391,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
   TRY(const fhir::Discharge draft, only_bill(call, file, tags, kDraftDaysAhead));
   const contracts::ClaimPayload& bill = draft.payload;
   TRY(const Height recorded, record_preview(call, vault::normalize_person_id(bill.person.value)));
-  TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({draft}, file.sender));
+  TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({draft}, file.request));
   const ExaminedBill& examined = all.front();
   const EncounterId stay = contracts::encounter_id(services.self, examined.place.tag);
   CheckedBill checked = previews_.check(bill, stay);
@@ -385,15 +411,10 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
   const bool corrects = examined.place.earlier.has_value();
   if (!goes_home) out = previews_.preview(bill, checked, recorded, corrects ? stay : EncounterId{});
   out.faults = checked.faults;
-  note_shown_faults(services, bill, examined.place.earlier, call.member.member.id);
   if (task && !goes_home)
     out.notes.push_back(
         region_note("not_sent", is_new_person ? kNewStayHasNoPreview : kSettledHere));
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
-  if (examined.may_be_older) {
-    out.notes.push_back(may_be_older_note(draft));
-    note_order_warning(services, bill, examined.place.earlier, call.member.member.id);
-  }
   for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));
   keep_preview(services, stay, out);
   return v1::NamedPreview{std::move(out), draft.patient_name};
@@ -404,7 +425,6 @@ struct Counter::Settling {
   EncounterId stay{};
   Hash bill{};  ///< BillHashes::bill
   bool is_repeated = false;
-  GateOptions gate{};
   std::optional<HomeRegions::Locked> locked{};
   std::optional<ExportTask> task{};
   std::optional<ExportTask> new_persons_task{};  ///< its stay has no id before the report
@@ -417,7 +437,7 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
   const contracts::ClaimPayload& bill = discharge.payload;
   const std::string person = vault::normalize_person_id(bill.person.value);
   TRY(const std::vector<ExaminedBill> all,
-      call.node.discharges.examine({discharge}, out.file.sender));
+      call.node.discharges.examine({discharge}, out.file.request));
   const ExaminedBill& examined = all.front();
   if (examined.reverses_other_person) {
     TRY(out.new_persons_task, homes_.task_for(in.home, EncounterId{}, person));
@@ -426,7 +446,7 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
   }
   TRY(out.task, homes_.task_for(in.home, out.stay, person));
   // The report will reject such a bill, so it must not leave the hospital.
-  if (rejection_fault(examined) || (!examined.faults.empty() && !in.anyway)) out.task.reset();
+  if (rejection_fault(examined) || (!examined.faults.empty() && !in.accept)) out.task.reset();
   if (!out.task) return false;
   ExportTask& task = *out.task;
   if (out.is_repeated) {
@@ -438,10 +458,9 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
   const auto& reported = examined.place.earlier;
   const std::uint32_t version =
       (reported ? reported->state.payload.version : 0) + (out.is_repeated ? 0U : 1U);
-  if (in.anyway) task.anyway_version = version;
   const bool has_policy = task.policy == HomePolicy::found;
-  if (bill.invoices.empty() || task.form.empty() ||
-      (has_policy && (in.anyway || out.is_repeated)) || has_local_claim(services, out.stay)) {
+  if (bill.invoices.empty() || task.form.empty() || (has_policy && out.is_repeated) ||
+      has_local_claim(services, out.stay)) {
     return false;
   }
   const Result<Preview> at_home = homes_.preview(call, task, out.stay, bill);
@@ -452,9 +471,8 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
     if (task.waits_since == TimeMs{}) task.waits_since = task.failed_at;
     return false;
   }
-  if (!at_home->faults.empty() && !in.anyway) {
-    return refuse_for_faults(call, at_home->faults, faults_message(at_home->faults));
-  }
+  out.file.request.found = at_home->faults;
+  if (!at_home->faults.empty() && !in.accept) return true;
   task.previewed_version = version;
   if (!has_policy) task.policy = at_home->payers.empty() ? HomePolicy::none : HomePolicy::found;
   if (task.policy == HomePolicy::none && in.home.is_given()) {
@@ -470,32 +488,27 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
   const Services& services = call.services;
   TagScope tags(services);
   TRY(out.file, bill_file_of(call, FileUse::report));
-  out.gate.draft_arrived = out.file.draft_arrived;
+  MessageOptions& options = out.file.request.options;
+  options.route = BillRoute::settle;
+  options.refund = in.refund;
+  options.is_refund_confirmed = in.confirm_refund;
   TRY(const fhir::Discharge discharge, only_bill(call, out.file, tags));
   const contracts::ClaimPayload& bill = discharge.payload;
-  const ReportedStays::Place place = reported_.place_of(bill, {}, services.clock());
+  const ReportedStays::Place place = reported_.place_of(bill, {});
   out.stay = contracts::encounter_id(services.self, place.tag);
   out.bill = hashes_of(bill).bill;
   // A client that got no answer sends the same bill again.
   out.is_repeated = place.earlier && is_repetition(*place.earlier, bill);
-  out.gate.anyway = in.anyway;
-  out.gate.member = call.member.member.id;
-  out.gate.sender = out.file.sender;
   TRY(const auto task, find_export(services, out.stay));
   bool is_checked = false;
   if (task || in.home.is_given()) {
     out.locked.emplace(homes_.lock(out.stay));
-    const Result<bool> at_home = check_at_home(call, in, discharge, out);
-    if (!at_home) {
-      TRY(call.node.discharges.note_refused(out.file.content(), out.file.base_cost_item,
-                                            out.file.sender));
-    }
-    TRY(is_checked, at_home);
+    TRY(is_checked, check_at_home(call, in, discharge, out));
   }
-  if (in.anyway || out.is_repeated) return ok();
+  if (out.is_repeated || !out.file.request.found.empty()) return ok();
   CheckedBill checked = previews_.check(bill, out.stay);
   if (!is_checked || is_filed_here(services, out.stay, checked))
-    out.gate.found = std::move(checked.faults);
+    out.file.request.found = std::move(checked.faults);
   return ok();
 }
 
@@ -511,17 +524,30 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
     TRY(earlier_task, find_export(services, bill.stay));
     homes_.keep(*bill.locked, bill.stay, *bill.task);
   }
-  TRY(DischargeReport report,
-      call.node.discharges.settle(
-          bill.file.content(), bill.file.base_cost_item, call.node.monitor.expect_blocks(),
-          {.refund = in.refund, .is_refund_confirmed = in.confirm_refund}, bill.gate));
-  DischargeOutcome& outcome = report.outcomes.front();
-  const bool is_rejected = outcome.outcome == "rejected";
-  if (bill.locked && bill.task && (is_rejected || outcome.encounter != bill.stay)) {
+  bill.file.request.network = call.node.monitor.expect_blocks();
+  auto report = call.node.discharges.receive(bill.file.request);
+  // A message that waits for the network keeps its region.
+  if (!report && (report.error().code == Errc::not_certified || report.error().code == Errc::busy))
+    return report.error();
+  const bool is_rejected =
+      !report || report->task || report->outcomes.front().outcome == "rejected";
+  if (bill.locked && bill.task &&
+      (is_rejected || report->outcomes.front().encounter != bill.stay)) {
     earlier_task ? homes_.keep(*bill.locked, bill.stay, *earlier_task)
                  : services.store.erase(kExportTasks, bill.stay);
     bill.note = kNewStayNeedsForm.en;
+    bill.task.reset();
   }
+  if (!report) return report.error();
+  TRY(check_message_is_taken(call, *report));
+  DischargeOutcome& outcome = report->outcomes.front();
+  // The office must not stop the bill for faults that the clerk has accepted.
+  const auto keep_task = [&](ExportTask task) {
+    const auto reported = contracts::find_encounter(services.state(), outcome.encounter);
+    if (reported && !outcome.faults.empty()) task.anyway_version = reported->payload.version;
+    homes_.keep(*bill.locked, outcome.encounter, task);
+  };
+  if (bill.task && !outcome.faults.empty()) keep_task(*bill.task);
   if (bill.locked && !is_rejected) {
     TRY(const std::string note, homes_.exchange(*bill.locked, bill.stay, sender));
     if (!note.empty()) add_to_message(outcome.message, note);
@@ -531,9 +557,7 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
     bill.locked.reset();  // two requests must not wait for each other
     bill.locked.emplace(homes_.lock(outcome.encounter));
     TRY(auto task, homes_.task_for(in.home, outcome.encounter, bill.new_persons_task->person));
-    const auto reported = contracts::find_encounter(services.state(), outcome.encounter);
-    if (task && reported && in.anyway) task->anyway_version = reported->payload.version;
-    if (task) homes_.keep(*bill.locked, outcome.encounter, *task);
+    if (task) keep_task(*task);
     TRY(const std::string note, homes_.exchange(*bill.locked, outcome.encounter, sender));
     if (!note.empty()) add_to_message(outcome.message, note);
   }
@@ -548,10 +572,6 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
   const EncounterId& stay = in.stay;
   const ExportSender sender = clerk_of(call, in.wait_ms);
   TRY(const auto locked, lock_export(stay));
-  CounterOptions options;
-  options.is_of_other_person = in.wrong_person;
-  options.refund = in.refund_fen;
-  options.is_refund_confirmed = in.confirm_refund;
   Result<void> ready = call.node.monitor.expect_blocks();
   if (ready && services.submitter.has_unanswered())
     ready = services.submitter.wait_for_unanswered();
@@ -565,7 +585,8 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
   const Result<void> begun = call.begin_change(record.version);
   if (!reported->invoices.empty()) TRY(begun);
   TRY(ready);
-  TRY(check_reversal_is_current(services, stay, *reported, call.member.member.id, in.bill_version));
+  if (!reported->invoices.empty())
+    TRY(check_bill_version(in.bill_version.value_or(1), record.version));
   TRY(const RecordReading read, read_own_bill(call, stay, *reported));
   note_look(call, reported->payload.commitment, true);
   place_bill(services, record);  // after a crash, the vault may not have this version yet
@@ -574,14 +595,11 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
   DischargeOutcome outcome;
   outcome.encounter = stay;
   outcome.is_repeated = true;
-  if (!bill.invoices.empty() ||
-      (options.is_of_other_person && !is_of_wrong_person(services, *reported))) {
+  if (!bill.invoices.empty() || (in.wrong_person && !is_of_wrong_person(services, *reported))) {
     TRY(call.begin_change(record.version));
     TRY(api::log_action(services, call.member, "counter reverse", contracts::id_cast<Hash>(stay),
                         ""));
-    TRY(const DischargeReport report,
-        call.node.discharges.reverse_stay(stay, bill, ok(), options, call.member.member.id));
-    outcome = report.outcomes.front();
+    TRY(outcome, send_reversal(call, in, bill, record.version));
   }
   if (locked) TRY(homes_.exchange(*locked, stay, sender));
   return answer_report(call, outcome, end, std::nullopt);
@@ -591,9 +609,7 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                                                  const DischargeOutcome& outcome,
                                                  Steady::time_point end,
                                                  const std::optional<Hash>& sent) {
-  if (outcome.code == kBillHasFaults) {
-    return refuse_for_faults(call, outcome.faults, outcome.message);
-  }
+  if (outcome.code == kBillHasFaults) return refuse_for_faults(call, outcome);
   if (outcome.outcome == "rejected") {
     const contracts::CodeEntry* known = nullptr;
     for (const auto& one : contracts::codes()) known = one.name == outcome.code ? &one : known;

@@ -20,7 +20,6 @@
 namespace baolian::node {
 
 struct DischargeOutcome;
-struct GateOptions;
 
 /// Records that a member of the hospital reads the newest bill of one of its stays.
 Result<RecordReading> read_own_bill(const ApiCall& call, const EncounterId& stay,

@@ -13,7 +13,7 @@
 #include "node/claims/common/judged_days.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
-#include "node/claims/hospital/discharges/bill_gate.h"
+#include "node/claims/years/held_years.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 
 namespace baolian::node {
@@ -29,7 +29,7 @@ class PreviewRound {
     // A draft has no public settlement yet.
     file_.settlement.is_confirmed = is_confirmed || bill.details.settlement_number.empty();
     choose_map(parts.services, parts.contents, file_);
-    may_have_died_ = death_fault(parts.services, bill).has_value();
+    may_have_died_ = warns_of_death(bill);
   }
 
   std::uint64_t left() const {

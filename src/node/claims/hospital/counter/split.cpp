@@ -15,8 +15,7 @@
 #include "node/claims/hospital/counter/waiting_reasons.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
-#include "node/claims/hospital/drafts/draft_conflicts.h"
-#include "node/claims/hospital/duplicates/bill_conflicts.h"
+#include "node/claims/hospital/inbox/bill_tasks.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -183,23 +182,17 @@ void add_person_and_days(const Services& services, const std::optional<StayTimes
   out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
 }
 
-Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
-                             const Commitment& record_list, Split& out) {
-  const ClaimantIndex claimants(reader.services.store);
-  const ReportedStays reported(reader.services, reader.unfiled, claimants);
-  TRY(const bool waits, has_waiting_draft(reader.services, reported, stay, out.number));
-  out.draft_waits = waits ? std::optional(true) : std::nullopt;
-  TRY(const StayConflicts conflicts, conflicts_of_stay(reader.services, stay));
-  TRY(const bool has_unassigned, has_later_unassigned_file(reader.services, record_list));
-  if (conflicts.has_refused_file || has_unassigned) out.file_refused = true;
+Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay, Split& out) {
+  TRY(const StayDoubts conflicts, doubts_of_stay(reader.services, stay));
+  if (conflicts.draft_waits) out.draft_waits = true;
+  if (conflicts.file_refused) out.file_refused = true;
   if (conflicts.may_be_older) out.may_be_older = true;
   for (SplitPayer& payer : out.payers) {
     if (conflicts.facts_may_differ && payer.state == PayerState::agreed)
       set_doubt(payer, PayerDoubt::facts_differ);
   }
   TRY(const bool is_held, reader.services.tasks.holds(Held::split, as_subject(stay)));
-  out.complete = out.complete && !is_held && !waits && !out.file_refused.has_value() &&
-                 !conflicts.facts_may_differ && !conflicts.may_be_older;
+  out.complete = out.complete && !is_held && !conflicts.draft_waits && !conflicts.file_refused;
   return ok();
 }
 
@@ -334,7 +327,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   if (bill.is_of_other_person) add_owners_of_money(account, out);
   TRY(out, with_home_split(services, std::move(out)));
   add_previewed(services, out);
-  TRY(add_other_bills(*this, stay, reported->record_list, out));
+  TRY(add_other_bills(*this, stay, out));
   return out;
 }
 

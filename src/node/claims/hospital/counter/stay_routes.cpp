@@ -20,7 +20,6 @@
 #include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/bill_file.h"
-#include "node/claims/hospital/duplicates/late_files.h"
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -380,25 +379,19 @@ Result<std::string> check_discharges(const ApiCall& call) {
   TRY(const std::uint64_t is_draft, api::query_number(call.http, "draft", 0));
   TagScope tags(call.services);
   TRY(const fhir::DischargeFile file,
-      call.node.discharges.check(sent.content(), sent.base_cost_item, tags,
-                                 is_draft == 1 ? kDraftDaysAhead : 0));
+      call.node.discharges.check(sent.request, tags, is_draft == 1 ? kDraftDaysAhead : 0));
   json out = {
       {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
   TRY(const std::vector<ExaminedBill> examined,
-      call.node.discharges.examine(file.discharges, sent.sender));
+      call.node.discharges.examine(file.discharges, sent.request));
   for (std::size_t i = 0; i < examined.size(); ++i) {
     const fhir::Discharge& one = file.discharges[i];
     const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
-    note_shown_faults(call.services, one.payload, earlier, call.member.member.id);
     json bill = api::answer_json(bill_summary(one.payload));
     bill["patient_name"] = one.patient_name;
     bill["bill_version"] = earlier ? earlier->state.payload.version : 0;
     bill["faults"] = api::answer_json(examined[i].faults);
     bill["notes"] = json::array();
-    if (examined[i].may_be_older) {
-      bill["notes"].push_back(api::answer_json(may_be_older_note(one)));
-      note_order_warning(call.services, one.payload, earlier, call.member.member.id);
-    }
     bill["warnings"] = api::answer_json(bill_warnings(call.services, one.payload));
     bill["report"] = !earlier                                                 ? "new"
                      : is_repetition(*earlier, one.payload)                   ? "repeated"
@@ -425,11 +418,13 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        /// Stores no bill. `draft=1` reads the file as a preview does. `report` is `new`,
        /// `repeated`, `correction` or `too_late`. `aid_fen` includes other funds. `faults` lacks
        /// those that only a bureau can find. `bill_version` is that of the reported bill, or 0.
-       /// `notes` can have `may_be_older`: ask the clerk before you report such a bill.
        .summary = "Checks the stays of a file without reporting them.",
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
-       .parameters = {{"base_cost_item", Field::flag}, {"draft", Field::flag}, {"draft_id"}},
+       .parameters = {{"base_cost_item", Field::flag},
+                      {"draft", Field::flag},
+                      {"draft_id"},
+                      {"bill_version", Field::number}},
        .takes_file = true,
        .allows_token = true,
        .answer = "bills:[{...BillSummary bill_version:int "

@@ -17,7 +17,7 @@
 #include "crypto/sealed_box.h"
 #include "node/claims/common/standing_decisions.h"
 #include "node/claims/common/term_facts.h"
-#include "node/claims/hospital/duplicates/bill_conflicts.h"
+#include "node/claims/hospital/inbox/bill_tasks.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/disk_space.h"

@@ -21,7 +21,6 @@ struct CounterOptions {
   /// By the patient in all, less refunds that were handed out.
   std::optional<std::uint64_t> paid{};
   bool is_above_bill = false;
-  TimeMs paid_at{};
   bool is_refund_confirmed = false;  ///< the refund may lower the receipt
 };
 

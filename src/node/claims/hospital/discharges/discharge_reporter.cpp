@@ -13,20 +13,16 @@
 #include "node/claims/common/tag_scope.h"
 #include "node/claims/hospital/counter/bill_warnings.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
-#include "node/claims/hospital/discharges/call_history.h"
 #include "node/claims/hospital/discharges/old_reports.h"
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/discharges/prepared_report.h"
-#include "node/claims/hospital/discharges/stated_receipts.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
-#include "node/claims/hospital/duplicates/bill_conflicts.h"
-#include "node/claims/hospital/duplicates/bill_order.h"
-#include "node/claims/hospital/duplicates/late_files.h"
-#include "node/claims/hospital/duplicates/unreported_files.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/scheduling/freed_memory.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/submit/pending_outcomes.h"
+#include "node/runtime/tables/office_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -37,8 +33,8 @@ constexpr std::size_t kReportsInFlight = 2;
 /// the answer.
 constexpr std::uint64_t kLastReportMs = 10'000;
 
-/// A stay is judged by the state, which lacks a report that has no outcome yet. The error lets the
-/// file be kept.
+/// A stay is judged by the state, which lacks a report that has no outcome yet. After the error the
+/// message waits.
 Result<void> wait_for_earlier_reports(Submitter& submitter, const Result<void>& network) {
   if (!submitter.has_unanswered()) return ok();
   if (!network) return network.error();
@@ -46,7 +42,8 @@ Result<void> wait_for_earlier_reports(Submitter& submitter, const Result<void>& 
   return fail(Errc::not_certified, "an earlier write of this node has no outcome yet");
 }
 
-fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base_cost_item) {
+fhir::FhirOptions fhir_options(const Services& services, const MessageOptions& sent,
+                               std::uint32_t days_ahead) {
   const ledger::Genesis& genesis = services.genesis;
   fhir::FhirOptions out;
   out.person_id_systems = genesis.person_id_systems;
@@ -54,8 +51,9 @@ fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base
   out.currency = genesis.currency;
   out.minor_digits = genesis.minor_digits;
   out.utc_offset_minutes = genesis.utc_offset_minutes;
-  out.today = contracts::civil_day(services.clock(), genesis.utc_offset_minutes);
-  out.base_cost_item = base_cost_item;
+  out.today = contracts::civil_day(services.clock(), genesis.utc_offset_minutes) + days_ahead;
+  out.is_draft = days_ahead > 0;
+  if (sent.adds_base_cost) out.base_cost_item = fhir::BaseCostItem::add;
   out.may_skip_all = true;
   const auto own = contracts::find_institution(services.state(), services.self);
   out.may_sell = own && own->is(ledger::InstitutionKind::pharmacy);
@@ -119,18 +117,29 @@ bool has_erased_bill(const Services& services, const std::optional<EarlierReport
   return report && contracts::is_erased(services.state(), report->state.payload.record);
 }
 
-/// `sender`: null for a check. Returns: the error of the first stay, if no stay can be read.
-Result<void> refuse_unread(const Services& services, const ReportedStays& reported,
-                           std::string_view content, const Result<fhir::DischargeFile>& read,
-                           const BillSender* sender) {
-  if (sender != nullptr) {
-    const UnreportedFile file(services, reported, content, *sender);
-    TRY(file.note_passed_over(read));
-    if (read && read->discharges.empty()) TRY(file.note_skipped(read->skipped));
+/// Why a bill may be older than one that was lost with a disk.
+Result<std::vector<BillFault>> restore_faults(const Services& services,
+                                              const ReportedStays::Place& place,
+                                              const contracts::ClaimPayload& bill,
+                                              const InboxEntry& entry) {
+  std::vector<BillFault> out;
+  if (entry.says.is_accepted && has_lost_bill(place)) return out;
+  TRY(const TimeMs restored, last_restore(services.store));
+  if (entry.arrived < restored) {
+    out.push_back({"from_backup",
+                   "this bill waited in the backup from which the node was restored, and may have "
+                   "been corrected or cancelled since",
+                   "该账单在备份中处于待上报状态，此后可能已被更正或冲红"});
   }
-  if (!read) return read.error();
-  if (read->discharges.empty()) return read->skipped.front().error;
-  return ok();
+  const std::uint64_t decided =
+      has_lost_bill(place) ? bill_versions(services, place.earlier->state).back().open : 0;
+  if (decided != 0 && decided != amounts_of(bill).open) {
+    out.push_back({"lost_bill_differs",
+                   "insurers have decided on another open amount, in a bill that was lost with a "
+                   "disk. This file may be an old export",
+                   "已理赔的账单因磁盘故障丢失，其金额与本账单不同；本文件可能是旧版本"});
+  }
+  return out;
 }
 
 /// The discharges that pass `check`. The report lists the others as skipped.
@@ -184,17 +193,6 @@ Result<void> DischargeReporter::confirm_report(const EarlierReport& report,
   stores_.reported.keep_late_bill(report.state.record_list, Hash{});
   return keep_earlier(report, vault::normalize_person_id(bill.person.value));
 }
-
-struct DischargeReporter::Open {
-  Prepared prepared;
-  DischargeOutcome outcome;
-  std::optional<std::string> original;  ///< of BillGate::Findings
-  std::string note;                     ///< a warning of the gate
-  bool is_settled = false;              ///< the outcome is known; nothing must be sent
-  bool is_new = false;                  ///< the chain had none of its invoices
-  std::optional<Correction> correction;
-  PendingOutcomes answer;
-};
 
 /// The result for a repeated report: its claims in their current state.
 DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
@@ -278,128 +276,126 @@ bool DischargeReporter::is_other_persons(const EarlierReport& earlier,
 Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Discharge& discharge,
                                           const ReportedStays::Place& place, const Source& source,
                                           const StaysOfFile& others, Open& out) const {
-  if (source.made != nullptr) return true;  // a clerk has named this very stay
-  const GateOptions& options = source.gate;
-  TRY(const auto found, gate_.check(locked, discharge, options.sender, place, others));
+  const BillRoute route = source.request.options.route;
+  // A clerk or another region's hospital has named this very stay.
+  if (!out.entered || route == BillRoute::reverse) return true;
+  TRY(const auto found, gate_.check(locked, discharge, place, others));
   out.original = found.original;
-  if (found.may_be_older && !source.relayed) out.note = may_be_older_note(discharge).text;
-  std::vector<BillFault>& faults = out.outcome.faults;
   // The counter has asked the bureau already.
-  faults = source.counter.is_present || !compare_ ? options.found : compare_(discharge.payload);
+  std::vector<BillFault> faults = route == BillRoute::settle || !compare_
+                                      ? source.inbound->message.found
+                                      : compare_(discharge.payload);
   faults.insert(faults.end(), found.faults.begin(), found.faults.end());
-  const bool is_confirmed = options.confirms(discharge.payload.encounter_number);
-  // A clerk who selects and confirms a file says that it is the newest. A program may confirm all.
-  std::vector<BillFault> unanswered = faults;
-  if (options.sender.is_selected)
-    std::erase_if(unanswered, [](const BillFault& one) { return one.code == "order_unknown"; });
-  // An office gets numbered versions, so none can be late.
-  const bool passes =
-      (is_confirmed &&
-       (source.relayed || use_confirmation(services_, discharge.payload, place.earlier, unanswered,
-                                           options.member, source.counter.is_present))) ||
-      faults.empty();
-  const bool is_unordered =
-      found.may_be_older &&
-      !(options.sender.is_selected &&
-        had_order_warning(services_, discharge.payload, place.earlier, options.member));
-  if (!place.earlier) {
-    const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
-    TRY(const StayConflicts listed, conflicts_of_stay(services_, stay));
-    if ((is_unordered && passes) || listed.has_refused_file)
-      out.correction.emplace(services_, stay, discharge, options.sender);
+  TRY(const auto of_restore,
+      restore_faults(services_, place, discharge.payload, out.entered->entry()));
+  faults.insert(faults.end(), of_restore.begin(), of_restore.end());
+  StayInbox& inbox = out.entered->inbox;
+  const Hash bill = out.entered->entry().says.bill;
+  const auto is_accepted = [&](const BillFault& one) {
+    return std::ranges::count(source.inbound->passed, one) > 0 ||
+           (inbox.accepted.bill == bill && std::ranges::count(inbox.accepted.faults, one) > 0);
+  };
+  if (!std::ranges::all_of(faults, is_accepted)) {
+    inbox.refusal = BillRefusal{bill, faults, /*may_pass=*/true};
+    TRY(const bool is_answered, take_answer(source, out));
+    if (!is_answered) {
+      reject_for_faults(out.outcome, std::move(faults));
+      return false;
+    }
   }
-  if (out.correction && found.is_outdated && !passes) {
-    out.correction->forget();
-  } else if (out.correction) {
-    TRY(out.correction->begin(is_unordered));
-  }
-  if (passes) return true;
-  if (!is_confirmed) note_shown_faults(services_, discharge.payload, place.earlier, options.member);
-  TRY(keep_refused(locked, discharge, place.earlier, source));
-  out.outcome.outcome = "rejected";
-  out.outcome.code = kBillHasFaults;
-  out.outcome.message = is_confirmed ? kConfirmationUsed : faults_message(faults);
-  return false;
+  out.outcome.faults = std::move(faults);
+  return true;
 }
 
-Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked,
-                                                            fhir::Discharge discharge,
-                                                            const Source& source,
-                                                            StaysOfFile& others) {
+/// For the bill that is reported. `is_newest`: no other version waits.
+Result<DischargeOutcome> DischargeReporter::answer_again(const fhir::Discharge& discharge,
+                                                         const EarlierReport& earlier,
+                                                         const Source& source, bool is_newest) {
   const contracts::ClaimPayload& bill = discharge.payload;
-  const ReportedStays::Place place = stores_.reported.place_of(bill, others, source.arrived);
+  if (is_newest) TRY(confirm_report(earlier, bill));
+  TRY(check_repeated(earlier, source));
+  TRY(auto totals, services_.store.get(kBillTotals, earlier.state.record_list));
+  if (!totals) totals.emplace().versions = bill_versions(services_, earlier.state);
+  std::string note;
+  TRY(state_money(earlier.encounter, *totals, discharge, source, note));
+  if (source.relayed)
+    services_.store.put(kRelayedVersions, earlier.state.record_list, *source.relayed);
+  DischargeOutcome out = first_result(earlier, bill);
+  if (!note.empty()) add_to_message(out.message, note);
+  note = correct_patient_name(
+      services_, earlier.encounter, bill.person.value,
+      {discharge.patient_name, source.arrived, source.request.options.bill_version.has_value()});
+  if (!note.empty()) add_to_message(out.message, note);
+  return out;
+}
+
+Result<void> DischargeReporter::open_one(const Locked& locked, fhir::Discharge discharge,
+                                         const Source& source, StaysOfFile& others, Open& out) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const ReportedStays::Place place = stores_.reported.place_of(bill, others);
   const std::optional<EarlierReport>& earlier = place.earlier;
-  const BillHashes hashes = hashes_of(bill);
-  Open out;
   out.outcome.encounter_number = bill.encounter_number;
+  out.prepared.hashes = hashes_of(bill);
   if (!place.is_ambiguous && has_erased_bill(services_, earlier)) {
-    out.is_settled = true;
     reject(out.outcome, contracts::Code::record_erased, kBillErased);
-    return out;
+    return ok();
   }
-  out.is_settled = !source.repeats;
   if (source.repeats) {
     TRY(out.prepared, prepare_same_bill(std::move(discharge), place, source));
-    return out;
-  }
-  if (earlier && !is_final(place) && !source.relayed)
-    out.correction.emplace(services_, earlier->encounter, discharge, source.gate.sender);
-  TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/false));
-  // An arrival after the present time only shows that the clock was set back.
-  const TimeMs latest = source.was_queued() ? ReportedStays::kForEver : services_.clock();
-  if (!earlier && (discharge.calls.empty() || discharge.is_reversed)) {
-    TRY(const bool is_refused, refuse_cancelled(locked, discharge, source, latest, out.outcome));
-    if (is_refused) {
-      stores_.reported.forget_refused(hashes.stripped,
-                                      contracts::encounter_id(services_.self, place.tag));
-      return out;
-    }
+    out.is_settled = false;
+    return ok();
   }
   if (place.is_ambiguous) {
     reject(out.outcome, contracts::Code::encounter_already_reported, ambiguity_message(place));
-    if (out.correction) TRY(out.correction->begin());
-    return out;
+    return ok();
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
-  TRY(const bool is_newer, is_overtaken(discharge, earlier, source, latest));
-  // Calls after a 2305 may move the end of the stay, which changes nothing.
-  const bool stays_reversed = earlier && discharge.is_reversed && !discharge.calls.empty() &&
-                              earlier->state.invoices.empty() && !is_other_persons(*earlier, bill);
+  const bool can_correct = earlier && earlier->takes_corrections();
+  if (source.inbound != nullptr && (!earlier || can_correct)) {
+    TRY(const bool has_turn, take_turn(discharge, place, source, out));
+    if (!has_turn) return ok();
+  }
+  const bool is_same = out.entered ? out.entered->entry().says.bill == out.entered->inbox.reported
+                                   : earlier && is_repetition(*earlier, bill);
   // A reversal is repeated if the clerk learns only afterwards that the person was wrong.
-  const bool is_same = earlier && (stays_reversed || is_repetition(*earlier, bill)) &&
-                       !source.counter.is_of_other_person;
-  if (is_same || is_newer) {
-    TRY(out.outcome, answer_again(locked, discharge, place, source, is_same, is_newer));
-    if (out.correction && out.outcome.outcome == "rejected") TRY(out.correction->begin());
-    return out;
+  if (earlier && is_same &&
+      (!source.counter.is_of_other_person || is_of_wrong_person(services_, earlier->state))) {
+    const bool is_newest = !out.entered || !order_fault(services_, *out.entered);
+    TRY(out.outcome, answer_again(discharge, *earlier, source, is_newest));
+    return ok();
+  }
+  if (!earlier && bill.invoices.empty()) {
+    reject(out.outcome, contracts::Code::encounter_unknown,
+           "all invoices of the stay are cancelled, and no report of it is there to reverse; a "
+           "bill of this stay must now show that it is newer");
+    return ok();
   }
   TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
-  if (!has_passed) return out;
-  TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/true));
-  if (source.counter.refund && !earlier && !source.was_queued()) {
-    return fail(
-        Errc::bad_argument,
-        "a refund goes with a corrected bill, and this stay is new or still waits for the network");
+  if (!has_passed) return ok();
+  if (out.entered && out.entered->inbox.refusal) {  // its task must not hold the decisions
+    out.entered->inbox.refusal.reset();
+    Changes changes;
+    put_stay_inbox(services_, out.entered->stay, out.entered->inbox, changes);
+    services_.store.commit_later(std::move(changes));
   }
-  gate_.keep_cancelled(locked, discharge);
-  const bool can_correct = earlier && earlier->takes_corrections();
+  TRY(source.request.network);
   // A decision may come before the correction. If the chain takes it, this row has no effect.
-  if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
-  if (can_correct && earlier->has_decision) {
-    stores_.reported.keep_repeated(*earlier, source.arrived);
-    TRY(out.prepared, flag_late_correction(*earlier, bill, hashes.bill));
-    out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
-    if (out.is_settled) refuse_late(out.outcome);
-    return out;
-  }
-  return open_new_bill(std::move(out), std::move(discharge), place, hashes, source, others);
+  if (earlier) stores_.reported.keep_version(place, bill);
+  if (!can_correct || !earlier->has_decision)
+    return open_new_bill(out, std::move(discharge), place, source, others);
+  const Hash hash = out.prepared.hashes.bill;
+  TRY(out.prepared, flag_late_correction(*earlier, bill, hash));
+  out.is_settled = stores_.reported.is_late_bill(*earlier, hash);
+  if (out.is_settled) refuse_late(out.outcome);
+  return ok();
 }
 
 /// For a bill that the stay has not had: refuses a copy, or prepares the report or the correction.
-Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
-    Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
-    const BillHashes& hashes, const Source& source, StaysOfFile& others) {
+Result<void> DischargeReporter::open_new_bill(Open& out, fhir::Discharge discharge,
+                                              const ReportedStays::Place& place,
+                                              const Source& source, StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
+  const BillHashes hashes = out.prepared.hashes;
   const std::string number = bill.encounter_number;
   const std::optional<EarlierReport>& earlier = place.earlier;
   const bool can_correct = earlier && earlier->takes_corrections();
@@ -413,16 +409,16 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   if (const auto why = may_be_copy ? copy_message(bill, hashes, stay, others) : ""; !why.empty()) {
     reject(out.outcome, contracts::Code::encounter_already_reported, why);
     if (has_lost_bill(place)) others.corrected.erase(stay);
-    if (!can_correct || has_lost_bill(place) || earlier->state.invoices.empty()) return out;
+    if (!can_correct || has_lost_bill(place) || earlier->state.invoices.empty()) return ok();
     TRY(out.prepared, reverse(bill, place, source));
     out.prepared.is_copy = true;
     out.is_settled = false;
-    return out;
+    return ok();
   }
   if (may_be_copy &&
       refuse_likely_copy(services_, stores_.stays, bill, place, out.original, out.outcome)) {
     others.corrected.erase(stay);
-    return out;
+    return ok();
   }
   out.is_settled = false;
   if (can_correct && is_other_persons(*earlier, bill)) {
@@ -433,31 +429,17 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
     out.prepared.is_of_other_person = !invoices.empty();
     if (!invoices.empty())
       TRY(keep_earlier(*earlier, vault::normalize_person_id(bill.person.value)));
-    return out;
+    return ok();
   }
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
   if (!invoices.empty()) others.compared.push_back(compared_stay(services_, discharge));
   const auto other = earlier ? std::nullopt : stores_.reported.find_other_person(bill);
-  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source, out.note));
+  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source));
   if (other) add_to_message(out.prepared.note, wrong_person_advice(*other));
   out.is_new = !earlier && !is_known;
-  return out;
-}
-
-/// A bill that has no outcome stays listed.
-Result<void> DischargeReporter::end_correction(const Open& open, const Source& source) {
-  const DischargeOutcome& outcome = open.outcome;
-  if (!open.correction || outcome.outcome.empty()) return ok();
-  if (outcome.outcome == "rejected" && !outcome.is_corrected)
-    return open.correction->rejected(outcome.code == kBillHasFaults ? outcome.faults[0].code
-                                                                    : outcome.code);
-  const bool is_confirmed =
-      source.made != nullptr ||
-      (source.gate.sender.is_selected && source.gate.confirms(outcome.encounter_number));
-  return open.correction->accepted(!outcome.is_repeated,
-                                   is_confirmed ? std::optional(source.seen()) : std::nullopt);
+  return ok();
 }
 
 void DischargeReporter::send(const Locked&, Open& open) {
@@ -498,12 +480,12 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
 
 /// A bill may be the copy of a version that stands later in the file. So versions of final reports
 /// come first, then other corrections, then new stays.
-std::vector<std::size_t> DischargeReporter::order_of(const std::vector<fhir::Discharge>& discharges,
-                                                     TimeMs arrived) const {
+std::vector<std::size_t> DischargeReporter::order_of(
+    const std::vector<fhir::Discharge>& discharges) const {
   if (discharges.size() == 1) return {0};
   std::set<std::pair<int, std::size_t>> ranked;
   for (std::size_t i = 0; i < discharges.size(); ++i) {
-    const auto place = stores_.reported.place_of(discharges[i].payload, {}, arrived);
+    const auto place = stores_.reported.place_of(discharges[i].payload, {});
     ranked.emplace(is_final(place) ? 0 : place.earlier ? 1 : 2, i);
   }
   std::vector<std::size_t> out;
@@ -515,10 +497,16 @@ Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
     const Locked& locked, std::vector<fhir::Discharge> discharges, const Source& source) {
   std::vector<Open> open(discharges.size());
   StaysOfFile others;
-  for (const std::size_t i : order_of(discharges, source.arrived)) {
+  for (const std::size_t i : order_of(discharges)) {
+    Open& one = open[i];
     std::vector<BillFault> warnings = bill_warnings(services_, discharges[i].payload);
-    TRY(open[i], open_one(locked, std::move(discharges[i]), source, others));
-    open[i].outcome.warnings = std::move(warnings);
+    const Hash bill = hashes_of(discharges[i].payload).bill;
+    const Result<void> opened = open_one(locked, std::move(discharges[i]), source, others, one);
+    one.bill = bill;
+    one.outcome.warnings = std::move(warnings);
+    if (opened) continue;
+    one.is_settled = true;
+    one.error = opened.error();
   }
   return open;
 }
@@ -530,61 +518,42 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
       filings_(filings),
       confirm_(std::move(confirm)),
       compare_(std::move(compare)),
-      gate_(services, stores.reported),
-      sender_(services.reconciler,
-              {.name = "unsent_discharges", .backoff = {kUnsentEveryMs, kUnsentEveryMs}}, [this] {
-                Next next = send_unsent();
-                next.items = stores_.unsent.files().size();
-                return next;
-              }) {}
+      gate_(services, stores.reported) {
+  add_bill_tasks(services, {gate_, messages_, [this] { wake(); }});
+}
 
-Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
-                                                     fhir::BaseCostItem base_cost_item,
-                                                     TagScope& tags, std::uint32_t days_ahead,
-                                                     const BillSender* sender) {
+Result<fhir::DischargeFile> DischargeReporter::check(const BillRequest& request, TagScope& tags,
+                                                     std::uint32_t days_ahead, bool is_sent) {
   if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
-  fhir::FhirOptions options = fhir_options(services_, base_cost_item);
-  *options.today += days_ahead;
-  options.is_draft = days_ahead > 0;
-  auto read = fhir::read_discharges(file, options);
-  TRY(refuse_unread(services_, stores_.reported, file, read, sender));
-  TRY(ask_for_stays(services_, read->discharges, tags));
-  DischargeReport out;
-  auto valid = skip_refused(take_reportable(*std::move(read), out), out,
-                            [&](const auto& one) { return stores_.reported.check_number(one); });
-  read = fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
-  if (sender != nullptr && !read->skipped.empty()) {
-    const UnreportedFile unreported(services_, stores_.reported, file, *sender);
-    TRY(unreported.note_passed_over(read));
-    TRY(unreported.note_skipped(read->skipped));
+  auto read =
+      fhir::read_discharges(request.file, fhir_options(services_, request.options, days_ahead));
+  const bool has_stay = read && !read->discharges.empty();
+  if (has_stay) {
+    TRY(ask_for_stays(services_, read->discharges, tags));
+    DischargeReport out;
+    auto valid = skip_refused(take_reportable(*std::move(read), out), out,
+                              [&](const auto& one) { return stores_.reported.check_number(one); });
+    read =
+        fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
   }
+  if (is_sent && (!read || !read->skipped.empty())) TRY(keep_unreadable(request, read));
+  if (read && !has_stay) return read->skipped.front().error;
   return read;
 }
 
-Result<void> DischargeReporter::note_refused(std::string_view file,
-                                             fhir::BaseCostItem base_cost_item,
-                                             const BillSender& sender) const {
-  auto read = fhir::read_discharges(file, fhir_options(services_, base_cost_item));
-  const UnreportedFile unreported(services_, stores_.reported, file, sender);
-  TRY(unreported.note_passed_over(read));
-  if (!read) return ok();
-  TRY(const auto queued, stores_.unsent.arrival_of(file, base_cost_item));
-  if (!queued) TRY(unreported.note_first_bills(*read));
-  return unreported.note_failed(*std::move(read));
-}
-
 Result<std::vector<ExaminedBill>> DischargeReporter::examine(
-    const std::vector<fhir::Discharge>& discharges, BillSender sender) {
-  sender.is_batch = discharges.size() > 1;
+    const std::vector<fhir::Discharge>& discharges, const BillRequest& request) {
   TRY(const Locked locked, gate_.lock(discharges));
   const ReportedStays& reported = stores_.reported;
-  const TimeMs now = services_.clock();
+  const Hash id = message_id(services_, request.file, request.options);
+  const InboxMessage message{.arrived = request.drafted.value_or(services_.clock()),
+                             .options = request.options};
   std::vector<ExaminedBill> out(discharges.size());
   StaysOfFile others;
-  for (const std::size_t i : order_of(discharges, now)) {
+  for (const std::size_t i : order_of(discharges)) {
     const contracts::ClaimPayload& bill = discharges[i].payload;
     ExaminedBill& one = out[i];
-    one.place = reported.place_of(bill, {}, now);
+    one.place = reported.place_of(bill, {});
     const std::optional<EarlierReport>& earlier = one.place.earlier;
     if (!one.place.is_ambiguous && has_erased_bill(services_, earlier)) {
       one.faults = {
@@ -592,9 +561,13 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
       continue;
     }
     if (one.place.is_ambiguous || (earlier && is_repetition(*earlier, bill))) continue;
-    TRY(BillGate::Findings found, gate_.check(locked, discharges[i], sender, one.place, others));
-    one.may_be_older = found.may_be_older;
+    TRY(BillGate::Findings found, gate_.check(locked, discharges[i], one.place, others));
     one.faults = std::move(found.faults);
+    if (!earlier || earlier->takes_corrections()) {
+      TRY(const EnteredBill entered, enter_bill(services_, one.place, discharges[i], id, message));
+      if (auto fault = order_fault(services_, entered))
+        one.faults.insert(one.faults.begin(), *fault);
+    }
     const EncounterId stay = contracts::encounter_id(services_.self, one.place.tag);
     if (earlier && one.faults.empty()) others.corrected.insert(stay);
     if (bill.invoices.empty()) continue;
@@ -612,7 +585,17 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
 
 Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source) const {
   if (source.made != nullptr) return fhir::DischargeFile{{*source.made}, {}, {}};
-  return fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item));
+  const MessageOptions& options = source.request.options;
+  if (options.route != BillRoute::reverse) {
+    return fhir::read_discharges(
+        source.request.file,
+        fhir_options(services_, options, options.is_estimate ? kDraftDaysAhead : 0));
+  }
+  TRY(const contracts::ClaimPayload bill, contracts::decode_bill(as_bytes(source.request.file)));
+  fhir::Discharge reversal = reversal_of(bill, bill.person.value);
+  reversal.has_bill = reversal.is_reversed = true;
+  for (const contracts::Invoice& one : bill.invoices) reversal.void_invoices.push_back(one.number);
+  return fhir::DischargeFile{{std::move(reversal)}, {}, {}};
 }
 
 Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const Source& source,
@@ -626,45 +609,42 @@ Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const S
         "node status` says how a hospital gets them");
   }
   auto read = read_source(source);
-  if (read && source.made == nullptr) TRY(check_one_stay(source.counter, *read));
-  TRY(refuse_unread(services_, stores_.reported, source.content, read, &source.gate.sender));
+  if (source.inbound != nullptr) TRY(store_message(source, read));
+  if (!read) return read.error();
+  if (read->discharges.empty()) return read->skipped.front().error;
+  TRY(out.report.task, ask_for_end_mark(source));
+  if (out.report.task) return out;
   TRY(ask_for_stays(services_, read->discharges, tags));
-  const std::size_t count = read->discharges.size();
   out.discharges = take_reportable(*std::move(read), out.report);
-  if (out.discharges.size() < count) {
-    const UnreportedFile file(services_, stores_.reported, source.content, source.gate.sender);
-    TRY(file.note_passed_over(fhir::DischargeFile{out.discharges, {}, {}}));
-  }
   return out;
 }
 
 Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Reportable file,
-                                                       const Source& source) {
+                                                       Source source) {
   const Stopwatch& watch = file.watch;
   DischargeReport out = std::move(file.report);
-  TRY(wait_for_earlier_reports(services_.submitter, source.network));
-  auto discharges =
-      skip_refused(std::move(file.discharges), out, [&](const auto& one) -> Result<void> {
-        if (!source.relayed && !source.repeats)
-          TRY(note_cancellation(services_, one, source.gate.sender));
-        const Result<void> checked = stores_.reported.check_number(one);
-        if (!checked) TRY(keep_refused(locked, one, std::nullopt, source));
-        return checked;
-      });
-  const UnreportedFile unreported(services_, stores_.reported, source.content, source.gate.sender);
-  if (source.made == nullptr) TRY(unreported.note_skipped(out.skipped));
+  Result<void>& network = source.request.network;
+  const bool is_draft = source.request.options.route == BillRoute::draft;
+  const Result<void> is_current = source.only_enters || is_draft
+                                      ? ok()
+                                      : wait_for_earlier_reports(services_.submitter, network);
+  if (source.inbound == nullptr) TRY(is_current);
+  source.only_enters = source.only_enters || !is_current;
+  auto discharges = skip_refused(std::move(file.discharges), out, [&](const auto& one) {
+    return stores_.reported.check_number(one);
+  });
+  if (source.inbound != nullptr) note_unread(out.skipped, discharges, source.inbound->message);
   if (discharges.empty()) return out.skipped.front().error;
   TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), source));
-  if (open.size() > 10) return_freed_memory(source.content.size());  // single bills come too often
-  out.outcomes.reserve(open.size());
+  // Single bills come too often for it.
+  if (open.size() > 10) return_freed_memory(source.request.file.size());
   const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent
+  const std::uint64_t send_ms = std::max(source.request.wait_ms, kWaitMs) - kLastReportMs;
   std::optional<Error> first_error;
-  Result<void> network = source.network;
   std::size_t sent = 0;
   for (std::size_t i = 0; i < open.size(); ++i) {
-    const std::size_t due =
-        std::max<std::size_t>(i + kReportsInFlight, open.size() * (watch.ms() - sealed_ms) /
-                                                        (source.wait_ms - kLastReportMs));
+    const std::size_t due = std::max<std::size_t>(i + kReportsInFlight,
+                                                  open.size() * (watch.ms() - sealed_ms) / send_ms);
     for (; network && sent < std::min(open.size(), due); ++sent) {
       if (!open[sent].is_settled) send(locked, open[sent]);
     }
@@ -681,17 +661,19 @@ Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Rep
         if (outcomes.error().code == Errc::timed_out || i >= sent) {
           stores_.stays.forget(next.prepared.stay);
         }
-        close_counter(next.prepared);
         if (is_unanswered(outcomes.error())) network = outcomes.error();
-        if (!first_error) first_error = outcomes.error();
+        next.error = outcomes.error();
       }
     }
-    TRY(end_correction(next, source));
+    TRY(end_turn(next, source));
+    if (next.error && !first_error && (open.size() == 1 || next.outcome.outcome.empty()))
+      first_error = next.error;
     next.outcome.started = file.started;
     next.outcome.certified_ms = watch.ms();
     out.outcomes.push_back(std::move(next.outcome));
   }
   if (first_error) return *std::move(first_error);
+  TRY(is_current);
   return out;
 }
 

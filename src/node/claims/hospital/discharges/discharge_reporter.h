@@ -3,20 +3,18 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "contracts/operations.h"
 #include "core/clock.h"
-#include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
 #include "node/claims/hospital/discharges/bill_gate.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
-#include "node/claims/hospital/discharges/unsent_discharges.h"
+#include "node/claims/hospital/inbox/bill_tasks.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/scheduling/controller.h"
@@ -28,7 +26,6 @@ namespace baolian::node {
 constexpr std::uint32_t kDraftDaysAhead = 7;
 
 class TagScope;
-struct RejectedStay;
 
 struct ReportedClaim {
   ClaimId claim;
@@ -49,7 +46,7 @@ struct DischargeOutcome {
   std::string outcome;  ///< filed, invited (insured, no consent), unfiled (not insured), rejected
   std::string code;     ///< of a rejection
   std::string message;  ///< what the outcome means, if outcome and code do not explain it
-  bool is_repeated = false;         ///< the result is that of an equal report, or of a newer file
+  bool is_repeated = false;         ///< the result is that of an equal report
   bool is_corrected = false;        ///< replaces an earlier report
   bool is_reversed = false;         ///< as in StayOutcome
   bool was_overtaken = false;       ///< it was new when it was sent, and refused as known
@@ -58,6 +55,7 @@ struct DischargeOutcome {
   /// The stay was reversed because the bill names another person. These were its invoices.
   std::optional<std::vector<InvoiceTag>> reversed;
   std::vector<InvoiceTag> taken_invoices;  ///< of the bill, if the chain knew one of them
+  std::optional<StaffTask> task;           ///< that the rejection has opened
   EncounterId encounter;
   RecordId payload;
   std::vector<ReportedClaim> claims;
@@ -79,32 +77,32 @@ struct DischargeReport {
   std::vector<DischargeOutcome> outcomes;
   std::vector<fhir::SkippedStay> skipped;  ///< stays that were not reported
   std::vector<std::string> passed_over;    ///< as in fhir::DischargeFile
+  Hash message;                            ///< its id in the inbox
+  std::optional<StaffTask> task;           ///< holds the whole message, so it has no outcomes
 };
 
-/// What a request says about the faults of its bills.
-struct GateOptions {
-  bool anyway = false;             ///< a person has decided to report the bills with their faults
-  std::string anyway_for{};        ///< the same for the stay with this number only
-  std::vector<BillFault> found{};  ///< by the counter, in its one bill
-  /// Of a draft. It counts as a file of that time, so it cannot undo a bill that came since.
-  std::optional<TimeMs> draft_arrived{};
-  MemberId member{};  ///< who asks; zero for a file that was queued
-  BillSender sender{};
-
-  bool confirms(std::string_view stay_number) const {
-    return anyway || (!anyway_for.empty() && same_normalized(anyway_for, stay_number));
-  }
+/// A message, and what only counts while its request waits.
+struct BillRequest {
+  std::string_view file{};
+  MessageOptions options{};
+  std::optional<TimeMs> drafted{};  ///< when the draft arrived whose file this is
+  std::vector<BillFault> found{};   ///< as in InboxMessage
+  MemberId member{};
+  bool is_program = false;  ///< it would send a refused bill again and again
+  std::optional<Hash> accept{};
+  Result<void> network = ok();  ///< an error: no blocks are made, so nothing is sent
+  /// When the client needs the answer. The later that is, the less a large file delays others.
+  std::uint64_t wait_ms = 0;
 };
 
 /// What a report of a bill would meet now.
 struct ExaminedBill {
   ReportedStays::Place place;
   std::vector<BillFault> faults;
-  /// The number of the stay because of which it would be rejected, also with `anyway`: that stay
+  /// The number of the stay because of which it would be rejected in any case: that stay
   /// has the same bill, or one of its invoices.
   std::optional<std::string> reported_as;
   bool reverses_other_person = false;  ///< place.earlier names another person
-  bool may_be_older = false;           ///< as in BillGate::Findings
 };
 
 class DischargeReporter {
@@ -114,7 +112,6 @@ class DischargeReporter {
     const ClaimantIndex& claimants;
     UnfiledEncounters& stays;
     const ReportedStays& reported;
-    const UnsentDischarges& unsent;
   };
   /// Gets a bureau's signature over an operation that has the commitment to this settlement.
   using Confirm = std::function<Result<ledger::Cosignature>(
@@ -125,57 +122,37 @@ class DischargeReporter {
   DischargeReporter(const Services& services, const Stores& stores, ClaimFiler& filings,
                     Confirm confirm = nullptr, Compare compare = nullptr);
 
-  /// Reports every valid discharge of a file and waits for the receipts, which takes some block
-  /// times. Several threads may call it; a bill waits for other calls with the same person. A bill
-  /// with faults (BillGate) is rejected, unless `gate` lets it pass.
+  /// Stores the message, enters its stays into the inbox, reports those whose newest bill it has,
+  /// and waits for the receipts, which takes some block times. Several threads may call it; a bill
+  /// waits for other calls with the same person. The reported bill returns its first result.
   ///
-  /// A stay that was reported before is corrected if its content differs and no claim of it has a
-  /// final payout. The same content returns the first result. If the network does not answer in
-  /// time, the file is kept and reported again until it is accepted. If `network` says that it does
-  /// not answer now, the call does not wait for it. `wait_ms`: when the client needs the answer;
-  /// the later that is, the less a large file delays others. Returns: the error of the first stay
-  /// if no stay is valid; the errors of fhir::read_discharges; Errc::not_authorized if this node
-  /// has no keys for tags; Errc::busy if another call takes too long; Errc::not_certified if the
-  /// file was kept.
-  Result<DischargeReport> report(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                 const Result<void>& network = ok(),
-                                 std::uint64_t wait_ms = kWaitMs,
-                                 const CounterOptions& counter = {}, const GateOptions& gate = {});
+  /// Returns: the error of the first stay if no stay is valid; the errors of fhir::read_discharges;
+  /// Errc::not_authorized if this node has no keys for tags; Errc::request_conflict for another
+  /// `bill_version`. After Errc::busy and Errc::not_certified the node goes on by itself.
+  Result<DischargeReport> receive(const BillRequest& request);
   static constexpr std::uint64_t kWaitMs = 65'000;
-  /// As report(), for a patient at the counter. A file that the network does not take is kept only
-  /// without a refund, and reported later as if the patient had left.
-  Result<DischargeReport> settle(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                 const Result<void>& network, CounterOptions counter,
-                                 const GateOptions& gate);
-
-  /// Reports the version without invoices of a stay whose newest bill is `bill`. Returns: as
-  /// report(), but nothing is kept for later.
-  Result<DischargeReport> reverse_stay(const EncounterId& stay, const contracts::ClaimPayload& bill,
-                                       const Result<void>& network, const CounterOptions& counter,
-                                       const MemberId& member);
 
   /// At a region's office: reports this `version` of another hospital's bill. That hospital has
   /// compared it with its own stays, and it must not touch those of others. So only the chain's
-  /// check of invoices applies. Returns: as reverse_stay().
+  /// check of invoices applies. The hospital repeats the call, so nothing is stored for later.
   Result<DischargeOutcome> relay(const fhir::Discharge& discharge, std::uint32_t version,
                                  const CounterOptions& counter);
 
-  /// The stays of a file that report() would take, and those that it would skip. Stores no bill.
-  /// `days_ahead`: how far a discharge may lie in the future; above 0, the file is a draft.
-  /// `sender`: has sent the file, so a skipped stay is listed as by report().
-  Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                    TagScope& tags, std::uint32_t days_ahead = 0,
-                                    const BillSender* sender = nullptr);
+  /// The stays of a file that receive() would take, and those that it would skip. Stores nothing,
+  /// except that a file which `is_sent` and cannot be read becomes a task. `days_ahead`: how far a
+  /// discharge may lie in the future; above 0, the file is a draft.
+  Result<fhir::DischargeFile> check(const BillRequest& request, TagScope& tags,
+                                    std::uint32_t days_ahead = 0, bool is_sent = false);
 
-  /// Lists the reported stays that a file would have changed, if its request has failed. Returns:
-  /// the errors of LocalStore::get().
-  Result<void> note_refused(std::string_view file, fhir::BaseCostItem base_cost_item,
-                            const BillSender& sender) const;
-
-  /// The checks of report() for the stays of check(), in their order. It asks no bureau. Requires:
-  /// the TagScope of check(). Returns: the errors of BillGate::lock().
+  /// The checks of receive() for the stays of check(), in their order. It asks no bureau. Requires:
+  /// the TagScope of check(). Returns: the errors of BillGate::lock() and enter_bill().
   Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges,
-                                            BillSender sender);
+                                            const BillRequest& request);
+
+  /// Takes a waiting draft out of the order of versions. Returns: Errc::busy.
+  Result<void> discard_draft(const Hash& id, const EncounterId& stay);
+  /// Looks at the messages that wait.
+  void wake() const { inbox_.wake(); }
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
@@ -186,29 +163,29 @@ class DischargeReporter {
   bool can_report() const;
 
  private:
-  static constexpr std::uint64_t kUnsentEveryMs = 5'000;
+  static constexpr std::uint64_t kInboxEveryMs = 5'000;
   struct Prepared;
   Result<void> check_reportable(fhir::Discharge& discharge) const;
   struct Open;
   using Locked = BillGate::Locked;
-  /// A file. While it waited, later files may have replaced what it says about a stay.
+  /// A message under its lock.
+  struct Inbound {
+    InboxMessage message{};
+    bool is_stored = false;
+    bool is_withdrawn = false;        ///< it names another version, so it is not kept
+    std::vector<BillFault> passed{};  ///< accepted for the wrong person's stay that it reverses
+  };
   struct Source {
-    std::string_view content;
-    fhir::BaseCostItem base_cost_item;
-    TimeMs arrived;
-    Result<void> network = ok();  ///< an error: no blocks are made, so nothing is sent
-    std::uint64_t wait_ms = kWaitMs;
+    BillRequest request{};
+    Hash id{};                   ///< of the message
+    Inbound* inbound = nullptr;  ///< null: the bill is `made`, and has no message
+    TimeMs arrived{};
+    bool is_attended = true;   ///< a request waits
+    bool only_enters = false;  ///< nothing is checked or reported yet
     CounterOptions counter{};
-    const fhir::Discharge* made = nullptr;  ///< by this node, in place of the content
-    GateOptions gate{};
+    const fhir::Discharge* made = nullptr;
     std::optional<contracts::RecordRef> repeats{};  ///< the version that `made` is a copy of
     std::optional<std::uint32_t> relayed{};         ///< the version of relay()
-    bool has_second_turn = false;  ///< in the queue, after the older files that it may need
-    TimeMs picked{};               ///< when a clerk took the draft
-
-    bool was_queued() const { return gate.sender.was_queued; }
-    /// A receipt from before this time does not answer a doubt that the file raises.
-    TimeMs seen() const { return picked > arrived ? picked : arrived; }
   };
   /// The valid stays of a file. `report` has the others.
   struct Reportable {
@@ -218,26 +195,32 @@ class DischargeReporter {
     Stopwatch watch;
   };
 
-  Result<TimeMs> place_in_queue(const Source& source) const;
-  Result<DischargeReport> report_or_keep(Source source);
+  Result<DischargeReport> handle(Source source);
+  Result<void> store_message(const Source& source, const Result<fhir::DischargeFile>& read) const;
+  Result<void> keep_unreadable(const BillRequest& request, const Result<fhir::DischargeFile>& read);
+  Result<void> close_message(const Hash& id, const InboxMessage& message) const;
+  Result<std::optional<StaffTask>> ask_for_end_mark(const Source& source) const;
+  Result<DischargeReport> resume(const Hash& id, bool only_enters);
+  Result<void> resume_newer(const InboxMessage& message, const Hash& own);
+  Result<Next> work_off_inbox();
+  std::optional<Next> report_due(std::vector<Hash> turns);
+  Result<void> tidy_message(const Hash& id);
+  Result<bool> take_turn(const fhir::Discharge& discharge, const ReportedStays::Place& place,
+                         const Source& source, Open& out) const;
+  Result<bool> take_answer(const Source& source, Open& open) const;
+  Result<void> end_turn(Open& open, const Source& source) const;
   Result<DischargeReport> report_file(Source source);
   Result<fhir::DischargeFile> read_source(const Source& source) const;
   Result<Reportable> read_reportable(const Source& source, TagScope& tags);
-  Result<DischargeReport> report_once(const Locked& locked, Reportable file, const Source& source);
+  Result<DischargeReport> report_once(const Locked& locked, Reportable file, Source source);
   void wait_for_invoices(const DischargeReport& report) const;
-  Next send_unsent();
   Result<Next> report_lowered_receipts();
   Result<void> report_same_bill(const EncounterId& stay);
   Result<Prepared> prepare_same_bill(fhir::Discharge same, const ReportedStays::Place& place,
                                      Source source);
-  void end_kept(const UnsentDischarges::File& file, const Source& source,
-                std::vector<RejectedStay> rejected) const;
-  std::vector<RejectedStay> note_result(const Source& source,
-                                        const Result<DischargeReport>& report) const;
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
                                                DischargeReport& out) const;
-  std::vector<std::size_t> order_of(const std::vector<fhir::Discharge>& discharges,
-                                    TimeMs arrived) const;
+  std::vector<std::size_t> order_of(const std::vector<fhir::Discharge>& discharges) const;
   Result<std::vector<Open>> prepare_all(const Locked& locked,
                                         std::vector<fhir::Discharge> discharges,
                                         const Source& source);
@@ -250,24 +233,20 @@ class DischargeReporter {
   Result<bool> pass_gate(const Locked& locked, const fhir::Discharge& discharge,
                          const ReportedStays::Place& place, const Source& source,
                          const StaysOfFile& others, Open& out) const;
-  Result<DischargeOutcome> answer_again(const Locked& locked, const fhir::Discharge& discharge,
-                                        const ReportedStays::Place& place, const Source& source,
-                                        bool is_same, bool is_newer);
-  Result<bool> is_overtaken(const fhir::Discharge& discharge,
-                            const std::optional<EarlierReport>& earlier, const Source& source,
-                            TimeMs latest) const;
-  Result<void> keep_refused(const Locked& locked, const fhir::Discharge& discharge,
-                            const std::optional<EarlierReport>& earlier,
-                            const Source& source) const;
-  Result<bool> refuse_cancelled(const Locked& locked, const fhir::Discharge& discharge,
-                                const Source& source, TimeMs latest, DischargeOutcome& out) const;
-  Result<Open> open_one(const Locked& locked, fhir::Discharge discharge, const Source& source,
-                        StaysOfFile& others);
-  Result<Open> open_new_bill(Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
-                             const BillHashes& hashes, const Source& source, StaysOfFile& others);
+  Result<DischargeOutcome> answer_again(const fhir::Discharge& discharge,
+                                        const EarlierReport& earlier, const Source& source,
+                                        bool is_newest);
+  Result<void> state_money(const EncounterId& stay, const BillTotals& totals,
+                           const fhir::Discharge& discharge, const Source& source,
+                           std::string& note) const;
+  Result<void> open_one(const Locked& locked, fhir::Discharge discharge, const Source& source,
+                        StaysOfFile& others, Open& out);
+  Result<void> open_new_bill(Open& out, fhir::Discharge discharge,
+                             const ReportedStays::Place& place, const Source& source,
+                             StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
                            const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
-                           const Source& source, const std::string& note = "");
+                           const Source& source);
   Result<void> seal(fhir::Discharge& discharge, const contracts::EncounterState* amended,
                     Prepared& out) const;
   Result<void> add_filings(const contracts::EncounterState* amended, Prepared& out) const;
@@ -275,8 +254,6 @@ class DischargeReporter {
   Result<Prepared> reverse(const contracts::ClaimPayload& bill, const ReportedStays::Place& place,
                            const Source& source);
   Result<void> check_repeated(const EarlierReport& earlier, const Source& source) const;
-  static Result<void> end_correction(const Open& open, const Source& source);
-  void close_counter(const Prepared& prepared) const;
   void send(const Locked& locked, Open& open);
   Result<void> confirm_report(const EarlierReport& report,
                               const contracts::ClaimPayload& bill) const;
@@ -298,11 +275,12 @@ class DischargeReporter {
   const Compare compare_;
   BillGate gate_;
   const TimeMs started_ = services_.clock();
-  Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only
-  TimeMs next_attempt_;  ///< sender_ only
-  /// By kept file: invoices that a wrong person's stay still holds; sender_ only.
-  std::map<std::string, std::vector<InvoiceTag>> awaited_;
-  Task sender_;
+  KeyLocks<Hash> messages_;
+  Height failed_at_;     ///< certified height when the network last took no message; inbox_ only
+  TimeMs next_attempt_;  ///< inbox_ only
+  Task inbox_{services_.reconciler,
+              {.name = "unsent_discharges", .backoff = {kInboxEveryMs, kInboxEveryMs}},
+              [this] { return work_off_inbox(); }};
   Task lowered_receipts_{services_.reconciler,
                          {.name = "lowered_receipts", .backoff = {5'000, 300'000}},
                          [this] { return report_lowered_receipts(); }};

@@ -264,7 +264,9 @@ bool is_invoice_taken(const Services& services, const ReportedStays& reported,
 
 void index_invoices(const Services& services, const fhir::Discharge& discharge,
                     const EncounterId& stay, Changes& changes) {
-  const StayFacts outline = outline_of(services, discharge.payload, discharge.numbered_by_id);
+  StayFacts outline = outline_of(services, discharge.payload, discharge.numbered_by_id);
+  for (const std::string& number : discharge.void_invoices)
+    outline.numbers.insert(bare_number(number));
   for (const std::string& number : outline.numbers) {
     changes.put(kStaysOfInvoices, {invoice_number_name(services, number), stay}, Mark());
   }

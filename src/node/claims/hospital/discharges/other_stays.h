@@ -22,7 +22,7 @@ bool is_invoice_taken(const Services& services, const ReportedStays& reported,
                       const fhir::Discharge& discharge, const EncounterId& own,
                       const StaysOfFile& file);
 
-/// Lets later bills of any person find this stay by its invoice numbers.
+/// Lets later bills of any person find this stay by its invoice numbers, also cancelled ones.
 void index_invoices(const Services& services, const fhir::Discharge& discharge,
                     const EncounterId& stay, Changes& changes);
 /// The stays that index_invoices() has entered for this number. Returns: as LocalStore::scan().

@@ -13,16 +13,10 @@
 #include "crypto/random.h"
 #include "formats/fhir/money.h"
 #include "node/claims/hospital/counter/exported_stays.h"
+#include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/claims/hospital/discharges/bill_gate.h"
-#include "node/claims/hospital/discharges/call_history.h"
 #include "node/claims/hospital/discharges/other_stays.h"
-#include "node/claims/hospital/discharges/stated_receipts.h"
-#include "node/claims/hospital/duplicates/bill_conflicts.h"
-#include "node/claims/hospital/duplicates/bill_order.h"
-#include "node/claims/hospital/duplicates/check_marks.h"
-#include "node/claims/hospital/duplicates/source_checks.h"
-#include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
@@ -75,33 +69,6 @@ Result<contracts::ClaimsReport> unsealed_report(const Services& services, const 
   return out;
 }
 
-/// What later bills are checked against.
-Changes rows_of_version(const Services& services, const fhir::Discharge& discharge,
-                        const UnfiledEncounter& stay, const BillTotals& totals) {
-  Changes out;
-  add_reported_calls(services, discharge, stay.list(), out);
-  index_invoices(services, discharge, stay.encounter, out);
-  keep_source_time(services, discharge, out);
-  index_charges(services, stay.encounter, discharge.payload, totals.bills.back(), out);
-  out.put(kBillTotals, stay.list(), totals);
-  return out;
-}
-
-void note_correction(const Services& services, const contracts::EncounterState& amended,
-                     const fhir::Discharge& next, std::string& note) {
-  if (contracts::home_of_bill(services.state(), amended.payload.record))
-    add_to_message(note, "this bill goes on to the region in which the patient is insured");
-  const auto reported = or_throw(services.store.get(kBillTotals, amended.record_list));
-  if (!reported) return;
-  std::string numbers;
-  for (const std::string& number : dropped_invoices(*reported, next)) {
-    numbers += (numbers.empty() ? "" : ", ") + number;
-  }
-  if (numbers.empty()) return;
-  add_to_message(note, "invoices of the earlier bill are missing and now count as reversed: " +
-                           numbers + ". If they are valid, send the stay with all its invoices");
-}
-
 /// A clerk can take the refund for the patient's part alone.
 void note_partial_refund(const Services& services, const BillTotals& totals, std::string& note) {
   if (totals.versions.size() < 2 || services.config.region_office) return;
@@ -115,70 +82,6 @@ void note_partial_refund(const Services& services, const BillTotals& totals, std
                            " below the fall of the bill, so that much counts as never paid. A "
                            "refund includes the insurers' part. If the patient did pay it, "
                            "correct the receipt with 'baolian counter leave --paid'");
-}
-
-/// A patient who has paid under another person's number has not paid the new stay's open amount.
-/// Marks the reversal of such a stay, and returns whether `bill` follows one.
-Result<bool> follows_paid_stay(const Services& services,
-                               const std::optional<EarlierReport>& earlier,
-                               const CounterOptions& counter, const contracts::ClaimPayload& bill) {
-  const FileMark mark = file_mark(services, kFileDoubts, bill,
-                                  "paid as another person " + std::to_string(bill.admitted_day));
-  if (!earlier) return mark.is_in(services.store);
-  if (!counter.is_of_other_person) return false;
-  TRY(const auto receipt, find_receipt(services, earlier->encounter));
-  if (receipt && !receipt->is_assumed) mark.put_in(services.store);
-  return false;
-}
-
-/// What the calls and an earlier stay say about a receipt that the sender has not stated.
-Result<ReceiptOfCalls> implied_receipt(const Services& services,
-                                       const std::optional<EarlierReport>& amended,
-                                       const BillTotals& totals, const fhir::Discharge& discharge,
-                                       const CounterOptions& counter) {
-  ReceiptOfCalls out;
-  TRY(const bool has_paid, follows_paid_stay(services, amended, counter, discharge.payload));
-  if (counter.paid) return out;
-  if (!discharge.calls.empty() && !counter.is_present) {
-    TRY(out, receipt_of_calls(services, amended, totals, discharge));
-  } else if (amended && !discharge.calls.empty()) {
-    out = refund_at_counter(services, amended->encounter, totals, discharge);
-  }
-  if (has_paid && !out.paid && !counter.is_present && !services.config.region_office)
-    out.is_in_doubt = true;
-  return out;
-}
-
-/// Only this node can link the person's policies at insurers that have never shared a stay.
-void add_death_warning(const Services& services, contracts::ClaimPayload& bill) {
-  if (warns_of_death(bill) || !death_fault(services, bill)) return;
-  // Another region's hospital can send a full list.
-  if (bill.problems.size() >= contracts::kProblemsMax) bill.problems.pop_back();
-  bill.problems.push_back({contracts::ProblemCode::possible_death, 1});
-}
-
-void state_implied_receipt(const ReceiptOfCalls& of_calls, TimeMs arrived,
-                           CounterOptions& counter) {
-  if (counter.paid || counter.is_present) return;
-  counter.paid = of_calls.paid;
-  counter.paid_at = arrived;
-  counter.is_above_bill = true;  // receipt_of_calls() has compared it with the recorded one
-}
-
-void keep_doubts(const ReceiptOfCalls& of_calls, const EncounterId& stay, TimeMs seen,
-                 Changes& changes) {
-  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, stay, seen);
-  if (of_calls.fell_from) changes.put(kStatedRefunds, stay, {{}, seen, *of_calls.fell_from});
-}
-
-void begin_receipt(const EncounterId& stay, const contracts::ClaimPayload& bill,
-                   const BillTotals& totals, Changes& changes) {
-  if (bill.details.is_at_counter) {
-    changes.put(kCounterReceipts, stay,
-                receipt_without_answer(totals.versions.back(), /*is_waiting=*/true));
-  } else {
-    changes.erase(kCounterReceipts, stay);  // of an attempt that never arrived
-  }
 }
 
 /// A patient may wait, so the syncs of the two records overlap.
@@ -283,14 +186,15 @@ void DischargeReporter::add_report(const contracts::ClaimPayload& bill, bool is_
   out.operations.back() = std::move(operation);
 }
 
-Result<DischargeReporter::Prepared> DischargeReporter::prepare(
-    fhir::Discharge discharge, const ReportedStays::Place& place, const BillHashes& hashes,
-    const std::vector<InvoiceTag>& tags, const Source& source, const std::string& note) {
+Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
+                                                               const ReportedStays::Place& place,
+                                                               const BillHashes& hashes,
+                                                               const std::vector<InvoiceTag>& tags,
+                                                               const Source& source) {
   contracts::ClaimPayload& payload = discharge.payload;
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
   out.hashes = hashes;
-  add_death_warning(services_, payload);
   out.problems = claims::problem_texts(payload);
   out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
   if (earlier && earlier->takes_corrections()) out.amends = earlier;
@@ -301,15 +205,12 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
                   "what it kept of the bill. Speak with the insurer");
   }
   CounterOptions counter = source.counter;
-  // The refund of a kept file went with the reversal of a wrong person's stay.
-  if (source.was_queued() && !out.amends) counter.refund.reset();
+  // The refund of a message that waited went with the reversal of a wrong person's stay.
+  if (!source.is_attended && !out.amends) counter.refund.reset();
   TRY(out.totals, add_version(services_, out.amends, counter, payload));
   out.totals.bills.push_back(hashes.bill);
-  TRY(const ReceiptOfCalls of_calls,
-      implied_receipt(services_, out.amends, out.totals, discharge, counter));
-  if (!discharge.calls.empty()) state_implied_receipt(of_calls, source.arrived, counter);
-  TRY(const std::optional<StatedReceipt> receipt,
-      next_receipt(services_, out.amends, out.totals, counter, source.was_queued()));
+  std::string money_note;
+  TRY(state_money(out.stay.encounter, out.totals, discharge, source, money_note));
   TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
   TRY(seal(discharge, amended, out));
   if (out.amends) {
@@ -320,31 +221,20 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
   }
   TRY(add_filings(amended, out));
   add_report(payload, out.amends.has_value(), out);
-  if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
-  if (!note.empty()) add_to_message(out.note, note);
-  if (amended != nullptr && amended->invoices.empty() && !payload.invoices.empty() &&
-      source.gate.anyway && !source.relayed)
-    add_to_message(out.note, "this stay was reversed, and insurers now decide on it again");
+  if (amended != nullptr && contracts::home_of_bill(services_.state(), amended->payload.record))
+    add_to_message(out.note, "this bill goes on to the region in which the patient is insured");
+  if (!money_note.empty()) add_to_message(out.note, money_note);
   note_partial_refund(services_, out.totals, out.note);
 
-  Changes changes = rows_of_version(services_, discharge, out.stay, out.totals);
-  if (const BillSender& sender = source.gate.sender; !sender.member.is_zero())
-    TRY(add_sender(services_, discharge, sender, senders_key(services_, out.stay.list()), changes));
-  keep_doubts(of_calls, out.stay.encounter, source.seen(), changes);
+  Changes changes;
+  index_invoices(services_, discharge, out.stay.encounter, changes);
+  changes.put(kBillTotals, out.stay.list(), out.totals);
   if (!out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
-  if (!earlier) begin_receipt(out.stay.encounter, payload, out.totals, changes);
-  if (amended != nullptr && payload.details.is_at_counter)
-    TRY(keep_assumed_receipt(services_, *out.amends, changes));
   if (source.relayed) changes.put(kRelayedVersions, out.stay.list(), *source.relayed);
-  if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
-  if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt ||
-      !payload.problems.empty()) {
+  if (out.amends || payload.details.is_at_counter || !payload.problems.empty())
     changes.put(kCounterStays, out.stay.encounter, Mark());
-  }
   services_.store.commit_later(std::move(changes));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
-  if (const TimeMs drafted = source.gate.sender.drafted_at; drafted != TimeMs{})
-    note_draft_arrival(services_, out.stay.list(), drafted);
   if (!earlier) stores_.claimants.keep_later(out.stay.encounter, out.stay.person);
   stores_.stays.keep(out.stay);  // its sync makes the rows above durable
   // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
@@ -365,11 +255,24 @@ Result<DischargeReporter::Prepared> DischargeReporter::reverse(const contracts::
   return prepare(std::move(reversal), place, hashes, {}, without_receipt);
 }
 
-void DischargeReporter::close_counter(const Prepared& prepared) const {
-  if (!prepared.totals.was_at_counter || prepared.amends) return;
-  services_.store.put(
-      kCounterReceipts, prepared.stay.encounter,
-      receipt_without_answer(prepared.totals.versions.back(), /*is_waiting=*/false));
+MoneyMessage money_message(const Hash& id, const BillRequest& request,
+                           const CounterOptions& counter, const fhir::Discharge& discharge) {
+  return {id, request.member, counter, discharge, request.options.route != BillRoute::discharge};
+}
+
+Result<void> DischargeReporter::state_money(const EncounterId& stay, const BillTotals& totals,
+                                            const fhir::Discharge& discharge, const Source& source,
+                                            std::string& note) const {
+  if (source.repeats) return ok();
+  const MoneyMessage money = money_message(source.id, source.request, source.counter, discharge);
+  const auto checked =
+      source.is_attended ? check_stated_money(services_, stay, totals, money) : ok();
+  if (!checked) {
+    if (checked.error().code != Errc::request_conflict || !source.request.is_program)
+      return checked;
+    add_to_message(note, checked.error().context);
+  }
+  return book_stated_money(services_, stay, totals, money);
 }
 
 /// A lowered receipt can show that the hospital returned money that it never
@@ -380,9 +283,7 @@ Result<Next> DischargeReporter::report_lowered_receipts() {
   std::vector<EncounterId> lacking;
   TRY(services_.store.find_key(kCounterStays, EncounterId(), [&](const EncounterId& stay) {
     ++watched;
-    const auto receipt = find_receipt(services_, stay);
-    const auto mark = receipt && *receipt ? (*receipt)->mark : std::nullopt;
-    if (mark && (mark->lack > 0 || mark->wrong_person_paid)) lacking.push_back(stay);
+    if (may_need_next_version(services_, stay)) lacking.push_back(stay);
     return services_.reconciler.stopping().load();
   }));
   Next next = Next::within(kEveryMs + 2 * watched);  // a long list takes a small share of the time
@@ -410,9 +311,7 @@ Result<void> DischargeReporter::report_same_bill(const EncounterId& stay) {
   same.has_bill = true;
   same.is_reversed = bill.invoices.empty();
   same.payload = std::move(bill);
-  Source source{"", fhir::BaseCostItem::leave_out, services_.clock()};
-  source.made = &same;
-  source.repeats = record;
+  Source source{.arrived = services_.clock(), .made = &same, .repeats = record};
   source.counter.is_of_other_person = money.versions.back().is_of_other_person;
   TRY(const DischargeReport report, report_file(source));
   const DischargeOutcome& outcome = report.outcomes.front();
@@ -435,15 +334,11 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare_same_bill(
   TRY(const std::vector<InvoiceTag> tags, contracts::match_invoices(same.payload, lines));
   same.payload.openings = {};
   same.payload.details.refund.reset();
-  // Files of the hospital's system must compare with this version as with the one before it.
   source.arrived = earlier->arrived;
   TRY(source.relayed, services_.store.get(kRelayedVersions, earlier->state.record_list));
   TRY(const auto kept, services_.store.get(kBills, earlier->state.record_list));
   const BillHashes hashes = kept ? *kept : hashes_of(same.payload);
-  TRY(Prepared out, prepare(std::move(same), place, hashes, tags, source));
-  TRY(copy_reported_calls(services_, earlier->state.record_list, out.stay.list()));
-  TRY(copy_senders(services_, earlier->state.record_list, out.stay.list()));
-  return out;
+  return prepare(std::move(same), place, hashes, tags, source);
 }
 
 }  // namespace baolian::node

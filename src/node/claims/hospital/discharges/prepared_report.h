@@ -3,7 +3,9 @@
 
 #include "contracts/codes.h"
 #include "contracts/operations.h"
+#include "node/claims/hospital/counter/stated_money.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
+#include "node/runtime/submit/pending_outcomes.h"
 
 namespace baolian::node {
 
@@ -43,6 +45,26 @@ struct DischargeReporter::Prepared {
   bool is_of_other_person = false;  ///< it reverses the stay, and the bill follows as a new one
 };
 
+/// A stay of a file, from its checks until its outcome.
+struct DischargeReporter::Open {
+  Prepared prepared;
+  DischargeOutcome outcome;
+  Hash bill;  ///< as in MessageStay
+  std::optional<Error> error;
+  std::optional<EnteredBill> entered;
+  std::optional<std::string> original;  ///< of BillGate::Findings
+  bool is_settled = true;               ///< nothing must be sent
+  bool is_new = false;                  ///< the chain had none of its invoices
+  bool is_refused_by_order = false;     ///< or waits for it, so the checks have not seen it
+  PendingOutcomes answer;
+};
+
+/// For the stays that the message has, but the node cannot take. `valid`: the others.
+void note_unread(const std::vector<fhir::SkippedStay>& skipped,
+                 const std::vector<fhir::Discharge>& valid, InboxMessage& message);
+MoneyMessage money_message(const Hash& id, const BillRequest& request,
+                           const CounterOptions& counter, const fhir::Discharge& discharge);
+void reject_for_faults(DischargeOutcome& outcome, std::vector<BillFault> faults);
 void reject(DischargeOutcome& outcome, contracts::Code code, std::string message);
 /// The result for a correction that came after an insurer had decided on a claim of the stay.
 void refuse_late(DischargeOutcome& outcome);

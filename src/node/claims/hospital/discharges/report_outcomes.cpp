@@ -26,7 +26,7 @@ std::string holder_message(const Services& services, const ReportedStays& report
                            const DischargeOutcome& refused) {
   if (waits_for_invoice(services, refused.taken_invoices)) {
     return "the invoice was reported for another person, and that bill is reversed. It is free "
-           "once that person's insurers have decided again; send this bill again then";
+           "once that person's insurers have decided again; this node then reports the bill";
   }
   const auto holder = reported.holder_of(refused.taken_invoices, refused.encounter);
   return holder ? taken_invoice_advice(*holder) : "";
@@ -62,6 +62,13 @@ void reject(DischargeOutcome& outcome, contracts::Code code, std::string message
   outcome.outcome = "rejected";
   outcome.code = std::string(contracts::code_name(code));
   outcome.message = std::move(message);
+}
+
+void reject_for_faults(DischargeOutcome& outcome, std::vector<BillFault> faults) {
+  outcome.outcome = "rejected";
+  outcome.code = kBillHasFaults;
+  outcome.message = faults_message(faults);
+  outcome.faults = std::move(faults);
 }
 
 void refuse_late(DischargeOutcome& outcome) {

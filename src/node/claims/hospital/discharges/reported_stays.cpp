@@ -14,9 +14,10 @@
 #include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/claims/hospital/discharges/old_reports.h"
 #include "node/claims/hospital/discharges/other_stays.h"
+#include "node/claims/hospital/inbox/inbox_store.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/search_words.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -244,6 +245,27 @@ std::optional<Likeness> likeness_to_lost(const Services& services, const Earlier
   return can_prove ? std::nullopt : std::optional(Likeness::one_sign);
 }
 
+/// How like the bill is to the messages of a stay that has no report; nullopt: it has none.
+std::optional<Likeness> likeness_to_inbox(const Services& services, const EncounterTag& tag,
+                                          const contracts::ClaimPayload& bill,
+                                          const StayFacts& facts) {
+  std::optional<Likeness> out;
+  const StayInbox inbox =
+      or_throw(stay_inbox(services, contracts::encounter_id(services.self, tag)));
+  for (const InboxEntry& one : inbox.entries) {
+    if (one.outline.person.empty()) continue;
+    StayFacts other = facts_of_row(services, one.outline);
+    other.bill = one.says.bill;
+    for (const StatedInvoice& invoice : one.says.invoices) other.numbers.insert(invoice.number);
+    // The reversal of a wrong person's bill leaves its number and invoice to the right person.
+    const bool is_left = other.person != facts.person &&
+                         (bill.invoices.empty() || !inbox.is_open(one, inbox.order()));
+    const Likeness like = is_left ? Likeness::none : likeness(bill, facts, other);
+    if (one.takes_part() || like != Likeness::none) out = std::max(out, std::optional(like));
+  }
+  return out;
+}
+
 }  // namespace
 
 Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
@@ -252,8 +274,11 @@ Salt name_of(const Services& services, std::string_view number, const std::strin
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
 
-Commitment cancelled_name(const Services& services, std::string_view number) {
-  return contracts::id_cast<Commitment>(name_of(services, number, "cancelled"));
+OtherVersion other_version_of(const Services& services, const contracts::ClaimPayload& bill) {
+  StayFacts facts = facts_of(services, bill);
+  const std::vector<InvoiceTag> invoices = coded_invoices(services, bill);
+  facts.invoices = {invoices.begin(), invoices.end()};
+  return row_of(facts, ReportedStays::kForEver);
 }
 
 std::string stay_number(const Services& services, const EncounterId& id,
@@ -334,15 +359,12 @@ void ReportedStays::put_copy_name(const contracts::ClaimPayload& bill, const Has
               KeptStay{{}, id, bill.encounter_number});
 }
 
-void ReportedStays::keep_version(const Place& place, const contracts::ClaimPayload& bill,
-                                 TimeMs until) const {
+void ReportedStays::keep_version(const Place& place, const contracts::ClaimPayload& bill) const {
   const StayFacts facts = facts_of(services_, bill);
   Changes changes;
-  StayFacts kept = facts;
-  const std::vector<InvoiceTag> invoices = coded_invoices(services_, bill);
-  kept.invoices = {invoices.begin(), invoices.end()};
   const StayFacts present = facts_of_report(place.earlier->encounter, place.earlier->state);
-  changes.put(kOtherVersions, {place.earlier->state.record_list, *facts.bill}, row_of(kept, until));
+  changes.put(kOtherVersions, {place.earlier->state.record_list, *facts.bill},
+              other_version_of(services_, bill));
   put_names(services_, bill, *facts.bill, place.tag, changes);
   put_copy_name(bill, facts.stripped, place.tag, changes);
   // Either of the two may remain valid, or neither.
@@ -353,32 +375,6 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
     changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
   }
   services_.store.commit(std::move(changes));
-}
-
-void ReportedStays::keep_cancelled(const contracts::ClaimPayload& bill, TimeMs cancelled) const {
-  StayFacts facts = facts_of(services_, bill);
-  const std::vector<InvoiceTag> invoices = coded_invoices(services_, bill);
-  facts.invoices = {invoices.begin(), invoices.end()};
-  Changes changes;
-  changes.put(kOtherVersions, {cancelled_name(services_, bill.encounter_number), *facts.bill},
-              row_of(facts, cancelled));
-  services_.store.commit(std::move(changes));
-}
-
-TimeMs ReportedStays::cancelled_at(const contracts::ClaimPayload& bill, TimeMs latest) const {
-  TimeMs out{};
-  const auto versions = or_throw(
-      services_.store.scan_of(kOtherVersions, cancelled_name(services_, bill.encounter_number)));
-  if (versions.empty()) return out;
-  const StayFacts facts = facts_of(services_, bill);
-  for (const auto& [key, one] : versions) {
-    StayFacts other = facts_of_row(services_, one);
-    other.bill = key.second;
-    if (one.until <= latest && likeness(bill, facts, other) != Likeness::none) {
-      out = std::max(out, one.until);
-    }
-  }
-  return out;
 }
 
 void ReportedStays::keep_corrected(const EarlierReport& report) const {
@@ -392,10 +388,6 @@ bool ReportedStays::is_late_bill(const EarlierReport& report, const Hash& bill) 
 
 void ReportedStays::keep_late_bill(const Commitment& record_list, const Hash& bill) const {
   services_.store.put(kLateBills, record_list, bill);
-}
-
-void ReportedStays::keep_repeated(const EarlierReport& report, TimeMs arrived) const {
-  if (arrived > report.arrived) services_.store.put(kArrivals, report.state.record_list, arrived);
 }
 
 std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayload& bill,
@@ -474,7 +466,7 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
       services_.records.contains({out.state.payload.record, out.state.payload.version});
   const bool is_gone =
       !out.bill &&
-      (!has_bill || or_throw(last_loss(services_.store)) != TimeMs{} ||
+      (!has_bill || or_throw(last_restore(services_.store)) != TimeMs{} ||
        (out.claims.empty() && !stays_.find(out.state.record_list, encounter, out.state.lapses_at)));
   if (is_gone && !out.has_decision) out.bill = Hash{};
   return out;
@@ -506,8 +498,8 @@ StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
 }
 
 Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport& report,
-                                    const contracts::ClaimPayload& bill, const StayFacts& facts,
-                                    TimeMs arrived) const {
+                                    const contracts::ClaimPayload& bill,
+                                    const StayFacts& facts) const {
   const StayFacts present = facts_of_report(report.encounter, report.state);
   // Nothing is left of a reversed stay that could have named the wrong person.
   if (report.state.invoices.empty() && !present.person.empty() && facts.person != present.person) {
@@ -526,7 +518,7 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
   out = std::max(out, likeness_by_name(services_, tag, bill, facts, present));
   const auto versions = or_throw(services_.store.scan_of(kOtherVersions, report.state.record_list));
   for (const auto& [key, one] : versions) {
-    if (arrived >= one.until) continue;
+    if (one.until != kForEver) continue;
     StayFacts other = facts_of_row(services_, one);
     other.bill = key.second;
     out = std::max(out, likeness(bill, facts, other));
@@ -536,7 +528,7 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
 }
 
 ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill,
-                                             const StaysOfFile& file, TimeMs arrived) const {
+                                             const StaysOfFile& file) const {
   const std::string& number = bill.encounter_number;
   const StayFacts facts = facts_of(services_, bill);
   const std::optional<EncounterTag> first = reported_stay(services_, number);
@@ -558,7 +550,7 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   for (const EncounterTag& tag : tags) {
     if (file.stays.contains(tag)) continue;
     auto earlier = report_of(tag);
-    const Likeness like = earlier ? likeness_to(tag, *earlier, bill, facts, arrived)
+    const Likeness like = earlier ? likeness_to(tag, *earlier, bill, facts)
                                   : likeness_to_void(services_, tag, bill, facts);
     if (like > best) {
       best = like;
@@ -578,9 +570,16 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
       return {tag, std::move(earlier), is_open};
     }
   }
-  const auto is_taken = [&](const EncounterTag& tag) {
+  const auto is_used = [&](const EncounterTag& tag) {
     return file.stays.contains(tag) || is_stay_reported(services_, tag) ||
            last_corrected(services_, contracts::encounter_id(services_.self, tag));
+  };
+  for (const EncounterTag& tag : tags) {
+    if (!is_used(tag) && likeness_to_inbox(services_, tag, bill, facts) > Likeness::none)
+      return {tag, std::nullopt};
+  }
+  const auto is_taken = [&](const EncounterTag& tag) {
+    return is_used(tag) || likeness_to_inbox(services_, tag, bill, facts) == Likeness::none;
   };
   out.tag = first.value_or(stay_tag(services_, number));
   for (std::size_t attempt = 0; is_taken(out.tag); ++attempt) {
@@ -677,7 +676,6 @@ std::optional<EarlierReport> ReportedStays::find_by_identifier(
 
 Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const {
   const contracts::ClaimPayload& bill = discharge.payload;
-  const TimeMs now = services_.clock();
   const auto to_correct = [](const EarlierReport& earlier, const std::string& how) {
     return "To correct it, " + (earlier.takes_corrections() ? how : "speak with the insurer");
   };
@@ -686,17 +684,17 @@ Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const
       continue;
     contracts::ClaimPayload renamed = bill;
     renamed.encounter_number = number;
-    const auto earlier = place_of(renamed, {}, now).earlier;
+    const auto earlier = place_of(renamed, {}).earlier;
     // Of an old report only the months may be known. It cannot be of a stay that began after it.
     if (!earlier || earlier->state.reported_at < bill.admitted) continue;
-    if (place_of(bill, {}, now).earlier) return ok();
+    if (place_of(bill, {}).earlier) return ok();
     return fail(Errc::fhir_invalid,
                 "this stay may have been reported under another identifier of its Encounter, " +
                     number + ". If it is another stay, leave that identifier out. " +
                     to_correct(*earlier, "send that identifier with the type VN and no other"));
   }
   const auto earlier = find_by_identifier(discharge);
-  if (!earlier || place_of(bill, {}, now).earlier) return ok();
+  if (!earlier || place_of(bill, {}).earlier) return ok();
   const Hash stripped = facts_of_report(earlier->encounter, earlier->state).stripped;
   TRY(const auto kept, services_.store.get(kStaysOfBills, copy_name(services_, stripped)));
   const bool is_named = kept && kept->encounter == earlier->encounter;

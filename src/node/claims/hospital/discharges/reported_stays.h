@@ -23,8 +23,8 @@ namespace baolian::node {
 /// node.
 Salt name_of(const Services& services, std::string_view number, const std::string& sign);
 
-/// Takes the place of the record list in kOtherVersions, for stays that have no report.
-Commitment cancelled_name(const Services& services, std::string_view number);
+/// What a later bill is compared with to find the stay of this one.
+OtherVersion other_version_of(const Services& services, const contracts::ClaimPayload& bill);
 
 /// The tag of the person's newest stay with this number, reported or still to be reported.
 EncounterTag newest_stay(const Services& services, std::string_view number,
@@ -44,7 +44,7 @@ struct EarlierReport {
   contracts::EncounterState state;
   std::vector<Claim> claims;  ///< without those that ended undecided
   std::optional<Hash> bill;   ///< hash of the reported bill; nullopt if not kept
-  TimeMs arrived;  ///< the last file with this bill; the time of the report if that is not kept
+  TimeMs arrived;  ///< the message with this bill; the time of the report if that is not kept
   bool has_decision = false;  ///< a claim has a payout that cannot be replaced
 
   /// Without the hash of the first bill, the node cannot tell a correction from the same bill.
@@ -77,10 +77,9 @@ class ReportedStays {
     std::optional<EarlierReport> earlier;  ///< of the same stay
     bool is_ambiguous = false;             ///< the bill is as like another reported stay
   };
-  /// The valid or void stay with this number that the bill is most like. If it is like none, the
-  /// stay gets a tag of its own.
-  Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file,
-                 TimeMs arrived) const;
+  /// The valid or void stay with this number that the bill is most like, or else such a stay of the
+  /// inbox. If it is like none, the stay gets a tag of its own.
+  Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file) const;
   /// Returns: Errc::fhir_invalid if the stay is new under its number, but may have been reported
   /// under another one (identifier_key()).
   Result<void> check_number(const fhir::Discharge& discharge) const;
@@ -116,21 +115,15 @@ class ReportedStays {
             TimeMs arrived) const;
   /// The chain refused the report of this bill. If it was a new stay, the bill is free for another.
   void forget_refused(const Hash& stripped, const EncounterId& stay) const;
-  static constexpr TimeMs kForEver{UINT64_MAX};  ///< `until` of a version that may be refused
-  /// Another version of the stay than the earlier report. place_of() finds the stay by it for files
-  /// that arrived before `until`. Requires: place.earlier.
-  void keep_version(const Place& place, const contracts::ClaimPayload& bill, TimeMs until) const;
-  /// A stay without a report was cancelled, and this bill is the cancellation or an older version.
-  void keep_cancelled(const contracts::ClaimPayload& bill, TimeMs cancelled) const;
-  /// When the last such cancellation of the bill's stay arrived, up to `latest`; zero: never.
-  TimeMs cancelled_at(const contracts::ClaimPayload& bill, TimeMs latest) const;
+  static constexpr TimeMs kForEver{UINT64_MAX};  ///< OtherVersion::until
+  /// Another version of the stay than the earlier report, by which place_of() finds the stay.
+  /// Requires: place.earlier.
+  void keep_version(const Place& place, const contracts::ClaimPayload& bill) const;
   /// Before a correction of this report is sent.
   void keep_corrected(const EarlierReport& report) const;
   /// Whether this is the last bill that came too late, of which the insurers were told.
   bool is_late_bill(const EarlierReport& report, const Hash& bill) const;
   void keep_late_bill(const Commitment& record_list, const Hash& bill) const;
-  /// The bill or a late correction came, so older files that wait for the network do not count.
-  void keep_repeated(const EarlierReport& report, TimeMs arrived) const;
   /// The bill, the documents of the stay, and the papers for its claims.
   std::vector<RecordId> records_of(const EarlierReport& report) const;
   /// The position of an encounter's report on the chain; nullopt if this node lacks its block.
@@ -154,8 +147,7 @@ class ReportedStays {
                      const EncounterTag& stay, Changes& changes) const;
   bool may_be_replaced(const EncounterId& stay) const;
   Likeness likeness_to(const EncounterTag& tag, const EarlierReport& report,
-                       const contracts::ClaimPayload& bill, const StayFacts& facts,
-                       TimeMs arrived) const;
+                       const contracts::ClaimPayload& bill, const StayFacts& facts) const;
 
   const Services& services_;
   const UnfiledEncounters& stays_;

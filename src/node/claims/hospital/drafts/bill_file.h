@@ -1,29 +1,19 @@
 /// The file that a request checks, previews or reports: its body, or the draft that it names.
 #pragma once
 
-#include <cstdint>
-#include <optional>
+#include <memory>
 #include <string>
-#include <string_view>
 
-#include "formats/fhir/fhir.h"
-#include "node/claims/hospital/duplicates/bill_sender.h"
+#include "node/claims/hospital/discharges/discharge_reporter.h"
+#include "node/claims/hospital/drafts/drafts_api.h"
 #include "node/runtime/api/api_route.h"
 
 namespace baolian::node {
 
-class DischargeReporter;
-class TagScope;
-
 struct BillFile {
-  std::string_view body{};
-  fhir::BaseCostItem base_cost_item = fhir::BaseCostItem::leave_out;
-  std::string draft{};
-  std::optional<TimeMs> draft_arrived{};
-  BillSender sender{};
+  BillRequest request{};
+  std::shared_ptr<const std::string> draft{};  ///< has the bytes of the request, if it names one
   bool is_sent = false;  ///< for a report or as a draft, and not only for a check
-
-  std::string_view content() const { return draft_arrived ? std::string_view(draft) : body; }
 };
 
 enum class FileUse : std::uint8_t {
@@ -32,18 +22,31 @@ enum class FileUse : std::uint8_t {
   report,
 };
 
-/// Reads the parameters `draft_id` and `base_cost_item`. Returns: the errors of find_draft(), also
-/// for a draft that a newer bill has replaced; Errc::bad_argument.
+/// Reads the parameters `draft_id`, `base_cost_item`, `bill_version` and `accept`. Returns: the
+/// errors of find_draft(); Errc::bad_argument.
 Result<BillFile> bill_file_of(const ApiCall& call, FileUse use);
 
 /// Returns: the errors of DischargeReporter::check(); Errc::bad_argument for several stays.
 Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, TagScope& tags,
                                   std::uint32_t days_ahead = 0);
 
-/// Sees every refused request of a member. If the request has sent bills, their stays become bills
-/// to check, whatever has stopped it: a wrong option, a missing right, a full disk.
-void note_refused_request(const DischargeReporter& reporter, const ApiRoute& route,
-                          const net::HttpRequest& request, const contracts::MemberState& member,
-                          unsigned status);
+struct FoundDraft {
+  Hash id{};
+  InboxMessage message{};
+  InboxEntry entry{};
+  InboxState state = InboxState::draft;
+};
+/// Returns: ApiCode::draft_outdated if it was replaced or discarded; Errc::not_found.
+Result<FoundDraft> find_draft(const Services& services, const DraftId& id);
+inline DraftId draft_id_of(const Hash& message) {
+  return DraftId::from(message.view().first(DraftId::kSize));
+}
+
+/// The facts for the sender of a bill. Its look is recorded.
+Result<nlohmann::json> task_for_sender(const ApiCall& call, const StaffTask& task);
+/// The error `stop` with these facts. Errc::request_conflict if the request has accepted others.
+Error stop_request(const ApiCall& call, const StaffTask& task, Error stop);
+/// Stops a request whose message waits as a whole.
+Result<void> check_message_is_taken(const ApiCall& call, const DischargeReport& report);
 
 }  // namespace baolian::node

@@ -4,8 +4,10 @@
 #include <string>
 #include <vector>
 
+#include "node/claims/hospital/inbox/inbox_api.h"
 #include "node/runtime/api/typed_route.h"
 #include "node/runtime/tables/draft_tables.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
 
@@ -24,11 +26,13 @@ struct SendDraft {
   };
   struct In {
     bool base_cost_item = false;
-    bool anyway = false;
+    std::optional<std::uint64_t> bill_version = {};
+    std::optional<Hash> accept = {};
 
     FIELDS(In){
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
-        INPUT(anyway, "a file that was replaced or discarded is the right one after all"),
+        BILL_VERSION_INPUT,
+        ACCEPT_INPUT,
     };
   };
   struct Out {
@@ -38,6 +42,7 @@ struct SendDraft {
     bool preview_only = false;
     bool replaces = false;
     bool conflicts = false;
+    std::uint32_t bill_version = 0;
 
     FIELDS(Out){
         FIELD(id, "for `draft_id`"),
@@ -46,7 +51,8 @@ struct SendDraft {
                      "cancelled: it reverses a stay that has no report"),
         FIELD(preview_only, "a pre-settlement, or the discharge lies ahead"),
         FIELD(replaces, "it took the place of a waiting draft"),
-        FIELD(conflicts, "its stay has a different draft, so a clerk must select one"),
+        FIELD(conflicts, "its stay has another version of unknown order, so a clerk must choose"),
+        FIELD(bill_version, "of the stay's reported bill; 0: it has none"),
     };
   };
 };
@@ -77,7 +83,7 @@ struct ListedDraft {
       FIELD(preview_only, "a pre-settlement, or the discharge lay ahead"),
       FIELD(reversed, "all its invoices are cancelled"),
       FIELD(replaces, "it took the place of a waiting draft"),
-      FIELD(conflicts, "its stay has a different draft, so a clerk must select one"),
+      FIELD(conflicts, "its stay has another version of unknown order, so a clerk must choose"),
   };
 };
 

@@ -2,6 +2,7 @@
 
 #include "contracts/calendar.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
+#include "node/claims/hospital/inbox/inbox_store.h"
 #include "node/runtime/store/stored_bills.h"
 #include "vault/subject_keys.h"
 
@@ -65,6 +66,7 @@ Result<void> forget_check_marks(const Services& services, const EncounterId& sta
     for (const auto& key : keys) changes.erase(table, key);
   }
   TRY(erase_file_marks(services, stay, changes));
+  TRY(forget_inbox_of_stay(services, stay, changes));
   if (changes.size() > 0) services.store.commit(std::move(changes));
   return ok();
 }

@@ -37,8 +37,8 @@ FileMark file_mark(const Services& services, const FileMarks& table,
 FileMark file_mark(const Services& services, const FileMarks& table,
                    const contracts::ClaimPayload& bill, const std::string& text);
 
-/// Deletes the marks of the stay, and those of files with its number, its person and one of its
-/// days. Returns: the errors of the local store.
+/// Deletes the marks and the inbox of the stay, and the marks of files with its number, its person
+/// and one of its days. Returns: the errors of the local store.
 Result<void> forget_check_marks(const Services& services, const EncounterId& stay);
 
 }  // namespace baolian::node

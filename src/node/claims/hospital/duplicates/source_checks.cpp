@@ -11,72 +11,14 @@
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
-#include "node/claims/hospital/duplicates/check_marks.h"
-#include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
 namespace {
-
-constexpr std::uint64_t kClocksDifferMs = 5'000;
 
 using fhir::written_text;
 
 fhir::JsonNode source_tree(const fhir::Discharge& discharge) {
   return fhir::parse_json_start(discharge.source_bundle);
-}
-
-/// The times by which a file dates itself; zero for those that it lacks.
-struct FileTimes {
-  TimeMs exported;
-  TimeMs updated;
-  TimeMs issued;
-  TimeMs issue_day;
-};
-
-FileTimes times_of_file(const Services& services, const fhir::JsonNode& source) {
-  const auto time_at = [&](const fhir::JsonNode* object, std::string_view key,
-                           fhir::Precision precision = fhir::Precision::instant) {
-    const auto time =
-        fhir::parse_fhir_time(written_text(object, key), services.genesis.utc_offset_minutes);
-    return time && time->precision == precision ? time->at : TimeMs{};
-  };
-  FileTimes out;
-  out.exported = time_at(&source, "timestamp");
-  for (const fhir::JsonNode& entry : source.items_of("entry")) {
-    const fhir::JsonNode* const resource = entry.find("resource");
-    const std::string type = written_text(resource, "resourceType");
-    // No items, because a correction may leave out the newest one.
-    if (type != "Claim" && type != "Invoice" && type != "ExplanationOfBenefit") continue;
-    out.updated = std::max(out.updated, time_at(fhir::member_in(resource, "meta"), "lastUpdated"));
-    const std::string_view date = type == "Invoice" ? "date" : "created";
-    out.issued = std::max(out.issued, time_at(resource, date));
-    out.issue_day = std::max(out.issue_day, time_at(resource, date, fhir::Precision::day));
-  }
-  return out;
-}
-
-/// The times that a file has, with their keys in kSourceTimes.
-std::vector<std::pair<Salt, TimeMs>> source_times(const Services& services,
-                                                  const fhir::Discharge& discharge,
-                                                  const fhir::JsonNode& source) {
-  const FileTimes times = times_of_file(services, source);
-  // The date also moves back if a correction drops an invoice, or the discharge was earlier.
-  std::string invoices = std::to_string(discharge.payload.discharged.value);
-  for (const contracts::Invoice& one : discharge.payload.invoices) invoices += '\n' + one.number;
-  std::vector<std::pair<Salt, TimeMs>> out;
-  const auto add = [&](const std::string& kind, TimeMs time) {
-    if (time != TimeMs{})
-      out.emplace_back(name_of(services, discharge.payload.encounter_number, kind), time);
-  };
-  add("last update", times.updated);
-  add("export", times.exported);
-  add("issue " + invoices, times.issued);
-  add("day of issue " + invoices, times.issue_day);
-  return out;
-}
-
-Salt lead_name(const Services& services, const fhir::Discharge& discharge) {
-  return name_of(services, discharge.payload.encounter_number, "clock lead");
 }
 
 /// A date in the lunar calendar, or one computed from an age, can be a year off. The numbers of
@@ -186,32 +128,14 @@ std::optional<std::pair<std::string, std::string>> find_overlap(const contracts:
 
 }  // namespace
 
-Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge) {
+SourceFindings check_source(const fhir::Discharge& discharge) {
   SourceFindings out;
   const fhir::JsonNode source = source_tree(discharge);
   // The reversal of a wrong person's stay must pass.
   out.contradicts_number =
       !discharge.payload.invoices.empty() && contradicts_number(discharge, source);
   out.overlap = find_overlap(discharge.payload, source);
-  TRY(const auto lead, services.store.get(kSourceTimes, lead_name(services, discharge)));
-  out.follows_wrong_clock = lead && lead->value > kClocksDifferMs;
-  for (const auto& [name, time] : source_times(services, discharge, source)) {
-    TRY(const auto reported, services.store.get(kSourceTimes, name));
-    if (reported && time < *reported) out.is_older = true;
-    if (reported && time > *reported) out.is_newer = true;
-  }
   return out;
-}
-
-TimeMs export_time(const Services& services, const fhir::Discharge& discharge) {
-  const FileTimes times = times_of_file(services, source_tree(discharge));
-  return std::max(times.exported, times.updated);
-}
-
-bool is_exported_since(const Services& services, TimeMs exported, TimeMs since) {
-  // Most files state whole seconds.
-  return exported.value / 1000 >= since.value / 1000 &&
-         exported <= services.clock() + kClocksDifferMs;
 }
 
 std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge) {
@@ -232,45 +156,26 @@ std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& dis
   return out;
 }
 
-Result<bool> note_future_times(const Services& services, const fhir::Discharge& discharge) {
-  TRY(const auto lead, services.store.get(kSourceTimes, lead_name(services, discharge)));
-  const TimeMs latest = services.clock() + kClocksDifferMs + lead.value_or(TimeMs{}).value;
-  bool out = false;
-  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
-    TRY(const auto reported, services.store.get(kSourceTimes, name));
-    if (reported && time <= *reported) continue;
-    const Salt fact = name_of(services, "", "future\n" + name.hex() + std::to_string(time.value));
-    const FileMark seen = file_mark(services, kFileDoubts, discharge.payload,
-                                    discharge.payload.encounter_number, fact);
-    if (!seen.is_in(services.store)) {
-      if (time <= latest) continue;
-      seen.put_in(services.store);
-    }
-    out = true;
+TimeMs update_time(const Services& services, const fhir::Discharge& discharge, TimeMs latest) {
+  const fhir::JsonNode source = source_tree(discharge);
+  TimeMs out;
+  const auto add = [&](const fhir::JsonNode* object, std::string_view key) {
+    const auto time =
+        fhir::parse_fhir_time(written_text(object, key), services.genesis.utc_offset_minutes);
+    if (time && time->precision == fhir::Precision::instant) out = std::max(out, time->at);
+  };
+  if (services.config.trust_bill_times) {
+    add(&source, "timestamp");
+    add(source.find("meta"), "lastUpdated");
   }
-  return out;
-}
-
-void keep_source_time(const Services& services, const fhir::Discharge& discharge,
-                      Changes& changes) {
-  const TimeMs now = services.clock();
-  TimeMs latest = now;
-  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
-    changes.put(kSourceTimes, name, time);
-    latest = std::max(latest, time);
+  for (const fhir::JsonNode& entry : source.items_of("entry")) {
+    const fhir::JsonNode* const resource = entry.find("resource");
+    const std::string type = written_text(resource, "resourceType");
+    // No items, because a correction may leave out the newest one.
+    if (type == "Claim" || type == "Invoice" || type == "ExplanationOfBenefit")
+      add(fhir::member_in(resource, "meta"), "lastUpdated");
   }
-  const Salt lead = lead_name(services, discharge);
-  if (latest > now || services.store.has(kSourceTimes, lead))
-    changes.put(kSourceTimes, lead, TimeMs{latest.value - now.value});
-}
-
-Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge,
-                                Changes& changes) {
-  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
-    TRY(const auto reported, services.store.get(kSourceTimes, name));
-    if (!reported || *reported < time) changes.put(kSourceTimes, name, time);
-  }
-  return ok();
+  return out <= latest ? out : TimeMs{};
 }
 
 }  // namespace baolian::node

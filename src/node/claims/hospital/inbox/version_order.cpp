@@ -1,0 +1,140 @@
+#include "node/claims/hospital/inbox/version_order.h"
+
+#include <algorithm>
+#include <map>
+
+namespace baolian::node {
+namespace {
+
+/// An interim bill may run to the end of the day on which the patient leaves.
+constexpr std::uint64_t kLastInterimDayMs = 24 * 3'600'000ULL;
+
+/// What all statements of a stay say together.
+struct StatedTogether {
+  std::set<Hash> lapsed;
+  std::set<std::string> cancelled;
+  /// By version and sender, the latest time; and the latest one that has lapsed.
+  std::map<std::pair<Hash, MemberId>, TimeMs> updated;
+  std::map<std::pair<Hash, MemberId>, TimeMs> lapsed_time;
+
+  explicit StatedTogether(const std::vector<const BillStatement*>& statements) {
+    for (const BillStatement* one : statements) {
+      const std::pair key(one->version, one->sender);
+      updated[key] = std::max(updated[key], one->updated);
+      lapsed_time[key] = std::max(lapsed_time[key], one->has_lapsed ? one->updated : TimeMs{});
+      if (one->has_lapsed) lapsed.insert(one->version);
+    }
+    for (const BillStatement* one : statements) {
+      for (const std::string& number : one->cancelled) {
+        if (!lapsed.contains(one->version) && one->cancels(number)) cancelled.insert(number);
+      }
+    }
+  }
+};
+
+bool has_unchanged(const BillStatement& x, const StatedInvoice& invoice) {
+  return invoice.charges != Hash{} && std::ranges::any_of(x.invoices, [&](const auto& one) {
+           return one.number == invoice.number && one.charges == invoice.charges;
+         });
+}
+
+bool replaces_invoice(const BillStatement& x, const BillStatement& y) {
+  // With another total, it cancels another issue of that number.
+  const auto is_cancelled = [&](const StatedInvoice& one) {
+    const auto issue = std::ranges::find(x.cancelled_issues, one.number, &StatedInvoice::number);
+    return x.cancels(one.number) &&
+           (issue == x.cancelled_issues.end() || issue->total == one.total);
+  };
+  return std::ranges::any_of(y.invoices, is_cancelled) &&
+         std::ranges::all_of(y.invoices, [&](const StatedInvoice& one) {
+           return is_cancelled(one) || has_unchanged(x, one);
+         });
+}
+
+bool goes_further(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+  const auto is_kept = [&](const StatedInvoice& one) { return has_unchanged(x, one); };
+  if (y.invoices.empty() || !std::ranges::all_of(y.invoices, is_kept)) return false;
+  if (y.is_interim && x.discharged + (x.is_interim ? 0 : kLastInterimDayMs) > y.discharged)
+    return true;
+  return std::ranges::any_of(x.invoices, [&](const StatedInvoice& one) {
+    return !y.has_invoice(one.number) && !all.cancelled.contains(one.number);
+  });
+}
+
+bool bills_again(const BillStatement& x, const BillStatement& y) {
+  const auto is_named = [&](const std::string& number) { return x.cancels(number); };
+  const auto is_old = [&](const StatedInvoice& one) { return y.cancels(one.number); };
+  return y.is_cancellation() && !x.invoices.empty() && std::ranges::any_of(y.cancelled, is_named) &&
+         std::ranges::none_of(x.invoices, is_old);
+}
+
+bool follows_by_content(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+  if (!x.calls.empty() && !y.calls.empty())
+    return x.calls.size() > y.calls.size() && std::ranges::includes(x.calls, y.calls);
+  return replaces_invoice(x, y) || goes_further(x, y, all) || bills_again(x, y) ||
+         std::ranges::count(x.completes, y.bill) > 0;
+}
+
+bool follows_by_time(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+  if (x.sender != y.sender || x.sender.is_zero()) return false;
+  const TimeMs before = all.updated.at({y.version, y.sender});
+  return before != TimeMs{} &&
+         x.updated > std::max(before, all.lapsed_time.at({x.version, x.sender}));
+}
+
+bool follows_version(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+  if (x.has_lapsed) return false;
+  return (x.is_accepted && y.has_lapsed) || std::ranges::count(x.named, y.version) > 0 ||
+         (!all.lapsed.contains(x.version) && follows_by_content(x, y, all)) ||
+         follows_by_time(x, y, all);
+}
+
+/// By version, all that it follows, directly or not.
+std::map<Hash, std::set<Hash>> followed_versions(
+    const std::vector<const BillStatement*>& statements) {
+  const StatedTogether all(statements);
+  std::map<Hash, std::set<Hash>> out;
+  for (const BillStatement* x : statements) {
+    std::set<Hash>& followed = out[x->version];
+    for (const BillStatement* y : statements) {
+      if (x->version != y->version && follows_version(*x, *y, all)) followed.insert(y->version);
+    }
+  }
+  for (const auto& [between, further] : out) {
+    for (auto& [version, followed] : out) {
+      if (version != between && followed.contains(between))
+        followed.insert(further.begin(), further.end());
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+bool BillStatement::has_invoice(const std::string& number) const {
+  return std::ranges::count(invoices, number, &StatedInvoice::number) > 0;
+}
+
+/// A number that is issued again does not show which issue was cancelled.
+bool BillStatement::cancels(const std::string& number) const {
+  return std::ranges::count(cancelled, number) > 0 && !has_invoice(number);
+}
+
+VersionOrder order_versions(const std::vector<const BillStatement*>& statements) {
+  const auto followed = followed_versions(statements);
+  VersionOrder out;
+  std::set<Hash> bills;
+  for (const BillStatement* one : statements) {
+    const std::set<Hash>& own = followed.at(one->version);
+    const auto is_newer = [&](const auto& other) {
+      return other.second.contains(one->version) && !own.contains(other.first);
+    };
+    if (std::ranges::any_of(followed, is_newer)) continue;
+    out.newest.insert(one->version);
+    bills.insert(one->bill);
+  }
+  out.is_known = bills.size() <= 1;
+  return out;
+}
+
+}  // namespace baolian::node
