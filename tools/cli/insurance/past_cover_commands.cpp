@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/insurance/death_commands.h"
 #include "cli/insurance/enrolment.h"
 #include "cli/insurance/policy_life_commands.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/task_commands.h"
 #include "contracts/operations.h"
 #include "core/file.h"
 #include "crypto/base64.h"
@@ -100,7 +102,8 @@ Result<std::string> sign_part(const Profile& profile, const crypto::Signer& sign
                                       TimeMs{now_ms().value + life_ms}, profile.chain_id, signer)));
 }
 
-Result<json> approve_file(Context& context, const std::string& path, bool only_shows) {
+Result<json> approve_file(Context& context, const std::string& path, bool only_shows,
+                          const std::optional<Hash>& accept) {
   TRY(json file, read_enrolment_file(path));
   TRY(ApiClient client, context.connect());
   TRY(const std::unique_ptr<crypto::Signer> signer, context.signer());
@@ -117,6 +120,7 @@ Result<json> approve_file(Context& context, const std::string& path, bool only_s
     }
   }
   if (only_shows) return out;
+  TRY(enter_approved_deaths(client, out["lines"], accept));
   TRY(write_whole(path, file));
   out["file"] = path;
   return out;
@@ -203,13 +207,16 @@ void add_past_cover_commands(CLI::App& policy_group, Context& context) {
       policy_group.add_subcommand("approve", "Sign past cover, an end or opening balances");
   sign->footer(
       "For an officer of the bureau: the node opens the file and shows persons, days and amounts,\n"
-      "then the file gets the officer's own signature.\n\nExamples:\n"
+      "then the file gets the officer's own signature. A death also enters the bureau's register;\n"
+      "changing an entry needs --accept.\n\nExamples:\n"
       "  baolian policy approve balances.json --check\n  baolian policy approve past.json");
   const auto file =
       add_required(*sign, "file", "written by baolian policy enrol-past, end or set-balances");
   const auto only_shows = add_switch(*sign, "--check", "only show it, and sign nothing");
-  sign->callback([file, only_shows, &context] {
-    show(context, approve_file(context, *file, *only_shows), print_signed);
+  const auto accept = std::make_shared<std::optional<Hash>>();
+  add_accept_option(*sign, *accept);
+  sign->callback([file, only_shows, accept, &context] {
+    show(context, approve_file(context, *file, *only_shows, *accept), print_signed);
   });
 
   auto* send = policy_group.add_subcommand("send", "Send a file that an officer signed");

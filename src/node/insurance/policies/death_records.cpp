@@ -1,19 +1,19 @@
 #include "node/insurance/policies/death_records.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <set>
 #include <utility>
 
 #include "claims/cover_years.h"
 #include "contracts/calendar.h"
-#include "node/claims/insurer/payments/payee.h"
+#include "node/claims/common/deaths.h"
 #include "node/insurance/policies/policy_forms.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/bill_checks.h"
-#include "node/runtime/store/consent_forms.h"
-#include "node/runtime/store/policy_life.h"
-#include "node/runtime/store/reported_deaths.h"
 
 namespace baolian::node {
 namespace {
@@ -21,14 +21,15 @@ namespace {
 constexpr Call<DeathFileQuestion, DeathFileAnswer> kDeathFileCall{
     {.callers = active_institution, .timeout_ms = 3'000, .needs_only_connection = true}};
 
+/// What was known of a person's life when a file was prepared, by a hash under a key of this node.
+inline constexpr Table<Salt, Mark> kDeathStamps{232, "death_stamps", TableClass::permanent};
+/// At a bureau: the death_key() of the person, by a hash of a line that an officer has seen.
+inline constexpr Table<Salt, Salt> kShownDeaths{250, "shown_deaths", TableClass::permanent};
+
 using PoliciesOfPerson = std::vector<std::pair<PolicyId, contracts::PolicyState>>;
 
 contracts::PolicyDeathState death_row(const Services& services, const PolicyId& id) {
   return contracts::find_death(services.state(), id).value_or(contracts::PolicyDeathState{});
-}
-
-bool has_death_mark(const Services& services, const DeathMarks& table, const Salt& key) {
-  return services.store.has(table, key) || services.store.has(kSuperseded, key);
 }
 
 /// In kDeathStamps. Without facts: the line has stamps.
@@ -40,11 +41,13 @@ Salt death_stamp(const Services& services, const contracts::EndLine& line,
 Result<std::string> facts_of_life(const Services& services, const PolicyId& id) {
   TRY(const auto all, policies_of_same_person(services, id));
   TimeMs newest;
-  for (const auto& [other, policy] : all)
-    newest = std::max({newest, policy.life.ended_at, death_row(services, other).recorded_at});
-  TRY(const auto row, services.store.get(kEnrolledPolicies, id));
-  TRY(const bool is_noted, row ? is_dead(services, row->person) : Result<bool>(false));
-  return (is_noted ? "dead " : "alive ") + std::to_string(newest.value);
+  bool is_recorded = false;
+  for (const auto& [other, policy] : all) {
+    const contracts::PolicyDeathState row = death_row(services, other);
+    newest = std::max({newest, policy.life.ended_at, row.recorded_at});
+    is_recorded = is_recorded || row.died_on != kNoDeath;
+  }
+  return (is_recorded ? "dead " : "alive ") + std::to_string(newest.value);
 }
 
 /// In kShownDeaths. Evidence is public, so only the file's own insurer must get an answer.
@@ -53,25 +56,25 @@ Salt shown_line(const Services& services, const InstitutionId& insurer,
   return services.keys.keyed_hash("shown death", as_bytes(insurer.hex() + evidence.hex()));
 }
 
-/// Notes what this insurer says. Returns the names of the others whose last word was a death.
-std::string other_recorders(const Services& services, const std::string& person,
-                            const InstitutionId& insurer, std::uint32_t died_on, Changes& changes) {
-  const auto mark = [&](const InstitutionId& id) {
-    return services.keys.keyed_hash("said to be dead", as_bytes(person + id.hex()));
+/// The names of the other insurers whose record of this death stands.
+std::string other_recorders(const Services& services, const DeathEntry& entry,
+                            const InstitutionId& insurer) {
+  const ledger::StateReader& state = services.state();
+  const auto has_record = [&](const ledger::KeyValue& row) {
+    return recorded_death(state, contracts::keys::last_id<PolicyId>(row.key)) != kNoDeath;
   };
-  if (died_on > 0) {
-    changes.put(kDeathRecorders, mark(insurer), Mark());
-    return "";
+  std::set<std::string> names;
+  for (const contracts::SubjectId& subject : entry.subjects) {
+    if (subject.audience != insurer &&
+        ledger::find_row(state, contracts::keys::subject_policies(subject), has_record))
+      names.insert(institution_name(state, subject.audience));
   }
-  for (const DeathMarks& table : {kDeathRecorders, kSuperseded})
-    changes.erase(table, mark(insurer));
-  std::string out;
-  const ledger::Members members = services.members();
-  for (const auto& one : members.institutions()) {
-    if (one.id != insurer && has_death_mark(services, kDeathRecorders, mark(one.id)))
-      out += (out.empty() ? "" : ", ") + institution_name(services.state(), one.id);
-  }
-  return out;
+  return fmt::format("{}", fmt::join(names, ", "));
+}
+
+bool is_registered_alive(const Services& services, const Salt& person) {
+  const auto entry = services.store.get(kDeaths, {DeathList::registered, person});
+  return entry && *entry && (*entry)->died_on == kNoDeath;
 }
 
 /// A silent bureau stops nothing: while a death is not recorded, the dead person is paid, and a
@@ -86,8 +89,8 @@ Result<void> check_nobody_took_it_back(const Services& services,
   if (!answer || answer->outdated.value_or(UINT32_MAX) >= end.lines.size()) return ok();
   return fail(Errc::request_conflict,
               "policy " + end.lines[answer->outdated.value_or(0)].policy.hex() +
-                  ": an insurer has asked to take this person's death back since the officer saw "
-                  "the file. Check which record is right, and prepare the file again");
+                  ": an officer has taken this person's death back since the file was "
+                  "signed. Check which record is right, and prepare the file again");
 }
 
 /// The last day before a death ended the policy; 0 if none did. Protocol version 3 left no row, but
@@ -143,7 +146,8 @@ Result<void> stamp_deaths(const Services& services, const contracts::PoliciesEnd
 
 Result<void> check_deaths_are_current(const Services& services, const contracts::PoliciesEnd& end) {
   const auto holds = [&](const contracts::EndLine& line, const std::string& facts) {
-    return has_death_mark(services, kDeathStamps, death_stamp(services, line, facts));
+    const Salt stamp = death_stamp(services, line, facts);
+    return services.store.has(kDeathStamps, stamp) || services.store.has(kSuperseded, stamp);
   };
   if (!end.died_on && !holds(end.lines.front(), "")) return ok();
   for (const contracts::EndLine& line : end.lines) {
@@ -159,74 +163,35 @@ Result<void> check_deaths_are_current(const Services& services, const contracts:
 }
 
 void serve_death_files(const Services& services) {
-  services.peers.serve(kDeathFileCall, [&services](const InstitutionId& from,
-                                                   const DeathFileQuestion& question) {
-    DeathFileAnswer out;
-    for (std::uint32_t i = 0; !out.outdated && i < question.lines.size(); ++i) {
-      const auto withdrawal =
-          services.store.get(kShownDeaths, shown_line(services, from, question.lines[i]));
-      if (withdrawal && *withdrawal && has_death_mark(services, kDeathWithdrawals, **withdrawal))
-        out.outdated = i;
-    }
-    return out;
-  });
+  services.peers.serve(
+      kDeathFileCall, [&services](const InstitutionId& from, const DeathFileQuestion& question) {
+        DeathFileAnswer out;
+        for (std::uint32_t i = 0; !out.outdated && i < question.lines.size(); ++i) {
+          const auto person =
+              services.store.get(kShownDeaths, shown_line(services, from, question.lines[i]));
+          if (person && *person && is_registered_alive(services, **person)) out.outdated = i;
+        }
+        return out;
+      });
 }
 
-std::string note_for_officer(const Services& services, const std::string& person,
-                             const contracts::EndLine& line, std::uint32_t died_on,
-                             Changes& changes) {
-  const auto withdrawal = [&](std::uint32_t number) {
-    return services.keys.keyed_hash("said to be alive",
-                                    as_bytes(person + " " + std::to_string(number)));
-  };
-  std::uint32_t count = 0;
-  while (has_death_mark(services, kDeathWithdrawals, withdrawal(count))) ++count;
+Result<std::string> note_for_officer(const Services& services, const std::string& person,
+                                     const contracts::EndLine& line, std::uint32_t died_on,
+                                     Changes& changes) {
   const auto policy = contracts::find_policy(services.state(), line.policy);
   const InstitutionId insurer = policy ? policy->insurer() : InstitutionId{};
-  const Salt name = shown_line(services, insurer, line.evidence);
-  // The officer may open one file several times.
-  if (died_on == 0 && !services.store.has(kShownDeaths, name))
-    changes.put(kDeathWithdrawals, withdrawal(count), Mark());
-  changes.put(kShownDeaths, name, withdrawal(count));
-  const std::string others = other_recorders(services, person, insurer, died_on, changes);
-  if (died_on == 0 && !others.empty()) {
+  const Salt key = death_key(services, person);
+  changes.put(kShownDeaths, shown_line(services, insurer, line.evidence), key);
+  TRY(const auto entry, services.store.get(kDeaths, {DeathList::registered, key}));
+  if (!entry) return std::string();
+  const std::string others = died_on == kNoDeath ? other_recorders(services, *entry, insurer) : "";
+  if (!others.empty()) {
     return " — 注意：" + others + " 也申请登记过此人身故，须由其自行撤销 / WARNING: " + others +
            " has also asked to record this death, and must take it back itself";
   }
-  if (died_on == 0 || count == 0) return "";
-  return " — 注意：曾有保险公司申请撤销此人的身故登记 / WARNING: an insurer has asked to take this "
-         "person's death back";
-}
-
-Result<void> note_deaths(const Services& services, const contracts::PoliciesEnd& end,
-                         bool is_posted) {
-  TRY(const KeptForm kept, services.forms.find(end.lines.front().evidence));
-  const bool is_death = kept.form.reference.starts_with("death ");
-  Changes changes;
-  for (const contracts::EndLine& line : end.lines) {
-    const auto policy = contracts::find_policy(services.state(), line.policy);
-    TRY(const auto row, services.store.get(kEnrolledPolicies, line.policy));
-    if (!row || !policy || (!is_posted && policy->life.ended_at != TimeMs{})) continue;
-    TRY(const bool is_noted, is_dead(services, row->person));
-    // A policy whose death was taken back makes the note void.
-    if (is_death ? !is_noted : is_posted && end.died_on == 0U)
-      changes.put(kReportedDeaths, death_key(services, row->person), line.policy);
-  }
-  if (changes.size() > 0) services.store.commit(std::move(changes));
-  return ok();
-}
-
-Result<void> note_repeated_deaths(const Services& services, contracts::PoliciesEnd end) {
-  std::erase_if(end.lines, [&](const contracts::EndLine& line) {
-    return !end.died_on &&
-           has_death_mark(services, kDeathWithdrawals, withdrawn_death_name(services, line.policy));
-  });
-  return end.lines.empty() || end.died_on == 0U ? ok()
-                                                : note_deaths(services, end, /*is_posted=*/true);
-}
-
-Salt withdrawn_death_name(const Services& services, const PolicyId& policy) {
-  return services.keys.keyed_hash("withdrawn death", policy.view());
+  if (entry->died_on == died_on || died_on == kNoDeath) return std::string();
+  return " — 注意：与身故登记簿不一致 / WARNING: the register of deaths says " +
+         death_day_text(entry->died_on);
 }
 
 Result<std::uint32_t> restored_last_day(const Services& services, const PolicyId& id,

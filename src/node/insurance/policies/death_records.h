@@ -44,18 +44,9 @@ Result<void> stamp_deaths(const Services& services, const contracts::PoliciesEnd
 /// Passes other ends, and files of older programs. May wait for the bureau's node.
 Result<void> check_deaths_are_current(const Services& services, const contracts::PoliciesEnd& end);
 /// At the bureau: remembers that the officer sees this line. Returns a warning; may be empty.
-std::string note_for_officer(const Services& services, const std::string& person,
-                             const contracts::EndLine& line, std::uint32_t died_on,
-                             Changes& changes);
-
-/// A death holds the person's bank orders, and keeps the person out of the lists of later years.
-/// A note counts once its policy has an end. So it precedes a first end, and follows any other.
-Result<void> note_deaths(const Services& services, const contracts::PoliciesEnd& end,
-                         bool is_posted);
-/// The first attempt may have stopped between the end and its note.
-Result<void> note_repeated_deaths(const Services& services, contracts::PoliciesEnd end);
-/// In kDeathWithdrawals once this node alone has taken a death back.
-Salt withdrawn_death_name(const Services& services, const PolicyId& policy);
+Result<std::string> note_for_officer(const Services& services, const std::string& person,
+                                     const contracts::EndLine& line, std::uint32_t died_on,
+                                     Changes& changes);
 
 /// The last day of a policy that this death does not shorten. The policy gets back what an earlier
 /// record took, up to a newer policy of its product. `died_on` nullopt: the person is alive.

@@ -5,8 +5,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
-#include "node/claims/insurer/payments/payee.h"
-#include "node/claims/years/held_years.h"
+#include "node/claims/common/deaths.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/life_requests.h"
@@ -14,7 +13,6 @@
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/policy_life.h"
-#include "node/runtime/store/reported_deaths.h"
 
 namespace baolian::node {
 namespace {
@@ -104,18 +102,18 @@ bool is_shortened(const contracts::PolicyState& policy, std::optional<std::uint3
 Result<void> check_day_of_earlier_death(
     const Services& services, std::uint32_t day,
     const std::vector<std::pair<PolicyId, contracts::PolicyState>>& all) {
-  const auto last = std::ranges::max_element(all, {}, [&](const auto& one) {
-    return death_precedence(services.state(), one.first, one.second);
+  const auto last = std::ranges::max_element(all, {}, [](const auto& one) {
+    return std::pair(one.second.holds_its_days(), one.second.to_day);
   });
-  if (last == all.end() || recorded_death(services.state(), last->first)) return ok();
-  const auto& [id, policy] = *last;
+  if (last == all.end() || contracts::find_death(services.state(), last->first)) return ok();
+  const contracts::PolicyState& policy = last->second;
+  TRY(const auto death, death_of_insured(services, last->first));
+  if (!death || !death->is_confirmed || !death->is_before(day) || policy.life.ended_at == TimeMs{})
+    return ok();
   const bool is_cut = policy.holds_its_days()
-                          ? suggests_death_before(services, id, day)
-                          : policy.life.ended_at != TimeMs{} && policy.from_day <= day;
-  TRY(const auto row, services.store.get(kEnrolledPolicies, id));
-  if (!is_cut || !row) return ok();
-  TRY(const bool is_noted, is_dead(services, row->person));
-  if (!is_noted) return ok();
+                          ? policy.to_day == death->day
+                          : death->is_before(policy.from_day) && policy.from_day <= day;
+  if (!is_cut) return ok();
   return api::bad_body(
       "a death is recorded already, and the person has no cover from " +
       contracts::civil_date_text(policy.holds_its_days() ? policy.to_day + 1 : policy.from_day) +
@@ -138,11 +136,21 @@ Result<bool> judge_death(const Services& services, std::uint32_t day, const Poli
   return true;
 }
 
+/// A death that this insurer has not recorded on the chain is taken back on all policies.
+Result<bool> judge_alive(const Services& services, const PolicyId& id) {
+  if (recorded_death(services.state(), id) != kNoDeath) return true;
+  TRY(const auto all, policies_of_same_person(services, id));
+  TRY(const auto death, death_of_insured(services, id));
+  return death && death->is_confirmed && std::ranges::all_of(all, [&](const auto& one) {
+           return recorded_death(services.state(), one.first) == kNoDeath;
+         });
+}
+
 Result<bool> judge_end(const Services& services, const EndRequest& end, const PolicyId& id,
                        const contracts::PolicyState& policy) {
   if (end.reason == EndReason::death)
     return judge_death(services, end.last_day.value_or(0), id, policy);
-  if (end.reason == EndReason::alive) return suggests_death_before(services, id, UINT32_MAX);
+  if (end.reason == EndReason::alive) return judge_alive(services, id);
   // The chain takes no end behind a death, and the correction of that death would restore the days.
   if (const std::uint32_t covered = policy.last_covered_day();
       !is_shortened(policy, end.last_day.value_or(0))) {
@@ -225,57 +233,6 @@ Result<PolicyChoice> choose_overdue(const ApiCall& call, const v1::EndPolicies::
   return out;
 }
 
-/// A note counts once its policy has an end, so the note of a death that was never posted must go.
-Result<void> forget_unposted_deaths(const Services& services, const PolicyChoice& choice) {
-  for (const ChosenPolicy& one : choice.policies) {
-    TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
-    if (!row || end_recorded_at(services, one.id) != TimeMs{}) continue;
-    const Salt key = death_key(services, row->person);
-    TRY(const auto noted, services.store.get(kReportedDeaths, key));
-    if (noted == one.id) services.store.erase(kReportedDeaths, key);
-  }
-  return ok();
-}
-
-/// The chain has an end, but not its reason, and the note of a death may be lost with local/.
-/// Returns how many deaths are new.
-Result<std::uint64_t> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choice) {
-  const Services& services = call.services;
-  std::uint64_t out = 0;
-  for (const ChosenPolicy& one : choice.done) {
-    if (recorded_death(services.state(), one.id).value_or(0) == 0) continue;
-    TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
-    if (!row) {
-      return fail(Errc::not_found, "the death is not recorded: the person of policy " +
-                                       one.id.hex() + " is not kept here; restore local/");
-    }
-    TRY(const bool is_noted, is_dead(services, row->person));
-    if (is_noted) continue;
-    TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "death"));
-    services.store.put(kReportedDeaths, death_key(services, row->person), one.id);
-    ++out;
-  }
-  return out;
-}
-
-/// For deaths that only this node has noted. Returns a policy of each such person.
-Result<std::vector<PolicyId>> forget_deaths(const ApiCall& call, const EndRequest& end,
-                                            const PolicyChoice& choice) {
-  const Services& services = call.services;
-  std::vector<PolicyId> out;
-  for (const ChosenPolicy& one : choice.done) {
-    TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
-    if (!row) continue;
-    services.store.put(kDeathWithdrawals, withdrawn_death_name(services, one.id), Mark());
-    TRY(const bool is_noted, is_dead(services, row->person));
-    if (!is_noted) continue;
-    TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "alive " + end.paper));
-    services.store.erase(kReportedDeaths, death_key(services, row->person));
-    out.push_back(one.id);
-  }
-  return out;
-}
-
 v1::EndPolicies::Out end_answer(v1::Changed changed) {
   return {.result = {.changed = std::move(changed)}};
 }
@@ -306,7 +263,6 @@ Result<v1::EndPolicies::Out> write_end(const ApiCall& call, const RequestId& id,
     TRY(stamp_deaths(call.services, content));
   }
   call.services.forms.keep(forms);
-  if (end.reason != EndReason::death) TRY(forget_unposted_deaths(call.services, choice));
   ledger::Operation operation = contracts::make_operation(content, id);
   if (end.officer_signs) {
     v1::EndPolicies::Out out;
@@ -352,22 +308,9 @@ Result<v1::EndPolicies::Out> end_policies_early(const ApiCall& call,
   if (end.officer_signs) {
     TRY(refuse_without_forms(call.services, choice));
   }
-  std::uint64_t deaths = 0;
-  if (end.reason == EndReason::death) {
-    TRY(deaths, note_deaths_of_ended(call, choice));
-  }
+  if (end.reason == EndReason::alive && choice.policies.empty() && choice.refused.empty())
+    return api::bad_body("this insurer has no record of this person's death now");
   TRY(v1::EndPolicies::Out out, write_end(call, id, end, choice));
-  if (end.reason == EndReason::alive) {
-    TRY(const auto living, forget_deaths(call, end, choice));
-    if (living.empty() && choice.policies.empty() && choice.refused.empty()) {
-      return api::bad_body(
-          "this insurer has no record of this person's death now. Each insurer takes back only its "
-          "own record");
-    }
-    for (const PolicyId& one : living) out.result.changed.policies.push_back(one);
-    out.result.changed.unchanged -= living.size();
-  }
-  if (deaths > 0) out.result.changed.deaths_recorded = deaths;
   if (end.takes_all) out.page = std::move(page);
   return out;
 }

@@ -12,6 +12,7 @@
 #include "core/normalized_text.h"
 #include "formats/input/sheet.h"
 #include "formats/input/table.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/claims/insurer/cases/payout_checks.h"
@@ -22,7 +23,6 @@
 #include "node/persons/consents/enrolment_answer.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/api/resources.h"
-#include "node/runtime/store/reported_deaths.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
 namespace baolian::node::api {
@@ -534,8 +534,7 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
     const EnrolmentRequest::Line& line = request.lines[i];
     const EarlierPolicies earlier = earlier_policies(services, request, i);
     if (earlier.has_died && !is_list && !again) {
-      return bad_body("this insurer has recorded the death of person " +
-                      std::to_string(line.place) +
+      return bad_body("an officer has recorded the death of person " + std::to_string(line.place) +
                       ". Nobody was enrolled. If that record is wrong, use 'baolian policy enrol "
                       "--again' ('again' in a request). Payouts wait until 'baolian policy end "
                       "--reason alive' takes the record back");

@@ -72,7 +72,7 @@ Result<v1::Enrol::Out> enrol_list_part(const ApiCall& call, const v1::EnrolmentI
 
 /// The first part of a key in kPoliciesOfHolders.
 Salt holder_key(const Services& services, std::string_view holder);
-/// Whether this insurer has ended a policy for the death of the person with this normalized number.
+/// Whether an officer has confirmed the death of the person with this normalized number.
 bool has_died(const Services& services, const std::string& person);
 
 }  // namespace baolian::node::api

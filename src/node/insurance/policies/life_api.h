@@ -55,7 +55,6 @@ struct Changed {
   std::vector<RefusedLine> refused = {};
   std::optional<std::vector<ClaimId>> claims_after_end = {};
   std::optional<std::vector<PolicyId>> remaining_policies = {};
-  std::optional<std::uint64_t> deaths_recorded = {};
   std::optional<std::vector<CoverDays>> restored_cover = {};
   std::optional<std::vector<PolicyId>> premiums_returned = {};
   std::optional<std::vector<CoverDays>> lost_cover = {};
@@ -67,7 +66,6 @@ struct Changed {
       FIELD(refused, kAnyLength, "lines that were left out"),
       OMITTED_FIELD(claims_after_end, "with payouts for stays that ended after the new last day"),
       OMITTED_FIELD(remaining_policies, "of the same persons, which go on after that day"),
-      OMITTED_FIELD(deaths_recorded, "of the unchanged lines: deaths that shorten no cover"),
       OMITTED_FIELD(restored_cover, "days that the correction of a death has given back"),
       OMITTED_FIELD(premiums_returned, "restored policies whose premium must be collected again"),
       OMITTED_FIELD(lost_cover, "days that it could not give back; they need a new enrolment"),

@@ -171,7 +171,6 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, const PolicySelection&
     if (fitting.size() > 1 && !takes_several) {
       return api::bad_body("the person has several such policies; name the product or the policy");
     }
-    if (fitting.empty()) out.done.insert(out.done.end(), all.begin(), all.end());
     const std::size_t before = out.policies.size();
     for (const ChosenPolicy& one : fitting) {
       const bool is_new = seen.insert(one.id).second;

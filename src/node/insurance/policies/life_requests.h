@@ -39,7 +39,6 @@ struct PolicyChoice {
   std::vector<ChosenPolicy> policies;
   std::size_t unchanged = 0;
   std::vector<v1::RefusedLine> refused{};
-  std::vector<ChosenPolicy> done{};  ///< all policies of the lines that were done before
 
   void refuse(std::size_t index, const Error& why);
 };

@@ -136,7 +136,7 @@ Result<v1::SetPayee::Out> set_payee(const ApiCall& call, const v1::SetPayee::In&
   const auto read = read_person_number(number, call.services.genesis.person_id_systems);
   if (read && !read->defect.empty()) return api::bad_body("the payee's number: " + read->defect);
   if (api::has_died(call.services, number)) {
-    return api::bad_body("this insurer has recorded the death of that payee; name another one");
+    return api::bad_body("an officer has recorded the death of that payee; name another one");
   }
   if (read && is_minor(*read, civil_date(api::civil_today(call.services)))) {
     return api::bad_body("that payee is under 18; name a guardian");

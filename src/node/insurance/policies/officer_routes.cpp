@@ -7,6 +7,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/calendar.h"
 #include "crypto/sealed_box.h"
+#include "node/claims/common/deaths.h"
 #include "node/insurance/policies/class_change.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/life_requests.h"
@@ -105,6 +106,7 @@ Result<void> add_ends(const contracts::PoliciesEnd& content, const OfficerPapers
     std::string form = reference.substr(std::min(space + 1, reference.size()));
     if (const auto day = content.died_on) {
       if (lines[i].reason != (*day > 0 ? "death" : "alive")) return papers_differ();
+      lines[i].died_on = death_day_text(*day);
       // Released commands show no further field.
       if (*day > 0 && *day != content.lines[i].last_day)
         form = "(" + contracts::civil_date_text(*day) + ") " + form;
@@ -145,9 +147,9 @@ Result<v1::CheckChange::Out> check_change(const ApiCall& call, const v1::CheckCh
     TRY(add_ends(*end, papers, lines));
     Changes seen;
     for (std::size_t i = 0; end->died_on && i < lines.size(); ++i) {
-      lines[i].form =
-          lines[i].form.value_or("") + note_for_officer(services, persons.at(lines[i].policy),
-                                                        end->lines[i], *end->died_on, seen);
+      TRY(const std::string warning, note_for_officer(services, persons.at(lines[i].policy),
+                                                      end->lines[i], *end->died_on, seen));
+      lines[i].form = lines[i].form.value_or("") + warning;
     }
     if (seen.size() > 0) services.store.commit(std::move(seen));
   } else {
@@ -195,7 +197,6 @@ Result<v1::Changed> send_change(const ApiCall& call, const v1::SendChange::In& i
   if (balances) {
     TRY(choice.unchanged, keep_balances(call, in, *balances));
   }
-  // The file does not say whether an end is a death, and payouts depend on that.
   const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
   if (end && !end->lines.empty() && !call.services.forms.find(end->lines.front().evidence)) {
     return fail(Errc::not_found,
@@ -207,9 +208,7 @@ Result<v1::Changed> send_change(const ApiCall& call, const v1::SendChange::In& i
   if (end) {
     TRY(successor, enrolment_after(call, *end));
   }
-  if (end)
-    TRY(before ? note_repeated_deaths(call.services, *end)
-               : check_deaths_are_current(call.services, *end));
+  if (end && !before) TRY(check_deaths_are_current(call.services, *end));
   if (before && successor) TRY(enrol_in_new_class(call, *successor));
   if (before) return *before;
   if (balances && choice.unchanged == balances->lines.size()) return unwritten_change(choice);
@@ -218,9 +217,7 @@ Result<v1::Changed> send_change(const ApiCall& call, const v1::SendChange::In& i
   }
   TRY(const Bytes signature, v1::bytes_of_hex(in.cosignature, "cosignature"));
   TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature));
-  if (end) TRY(note_deaths(call.services, *end, /*is_posted=*/false));
   TRY(v1::Changed out, write_change(call, "policy send", operation, PolicyChoice()));
-  if (end) TRY(note_deaths(call.services, *end, /*is_posted=*/true));
   if (successor) TRY(enrol_in_new_class(call, *successor));
   return out;
 }

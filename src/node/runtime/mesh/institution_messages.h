@@ -35,8 +35,9 @@ enum WrappedMessageKind : std::uint8_t {
   kDeathsQuestion = 0x50,
   kDeathsAnswer = 0x51,
   kDeathsChanged = 0x52,
-  kDeathReports = 0x53,
-  kDeathReportsTaken = 0x54,
+  kDeathsChangedReply = 0x53,
+  kDeathReports = 0x54,
+  kDeathReportsTaken = 0x55,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }
