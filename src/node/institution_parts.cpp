@@ -22,7 +22,6 @@
 #include "node/claims/hospital/counter/money_tasks.h"
 #include "node/claims/hospital/counter/two_persons.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
-#include "node/claims/hospital/countersigning/death_warning_sender.h"
 #include "node/claims/hospital/countersigning/decision_countersigner.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/draft_bills.h"
@@ -30,7 +29,7 @@
 #include "node/claims/insurer/cases/case_tasks.h"
 #include "node/claims/hospital/inbox/inbox_migration.h"
 #include "node/claims/hospital/inbox/inbox_routes.h"
-#include "node/claims/insurer/cases/death_warnings.h"
+#include "node/claims/insurer/cases/death_task.h"
 #include "node/claims/insurer/cases/payout_checker.h"
 #include "node/claims/insurer/decisions/claim_agent.h"
 #include "node/claims/insurer/decisions/held_payments.h"
@@ -51,6 +50,9 @@
 #include "node/consortium/maintenance/required_files.h"
 #include "node/erasure/erasure_tasks.h"
 #include "node/erasure/record_destroyer.h"
+#include "node/insurance/deaths/death_fetcher.h"
+#include "node/insurance/deaths/death_register.h"
+#include "node/insurance/deaths/old_deaths.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/life_routes.h"
@@ -236,8 +238,10 @@ struct InstitutionParts::State : Base, InstitutionStores {
       services,
       [this] { return monitor.has_caught_up() && index.wait() && index.wait_for_records(); }};
   PayoutChecker payouts{services, *contents, index, work};
-  std::optional<DeathWarnings> death_warnings;
-  DeathWarningSender warning_sender{services, std::bind_front(&Monitor::has_caught_up, &monitor)};
+  DeathRegister death_register{services};
+  DeathFetcher death_fetcher{services,
+                             {std::bind_front(&Monitor::has_caught_up, &monitor),
+                              std::bind_front(&PayoutChecker::enqueue_person_of, &payouts)}};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::optional<CaseTasks> case_tasks;
   std::unique_ptr<DecisionCountersigner> countersign;
@@ -327,13 +331,9 @@ Result<void> InstitutionParts::State::open_discharges() {
   serve_debt_questions(services);
   stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
-  death_warnings.emplace(
-      services, payouts, index,
-      DeathWarnings::NodeProgress{std::bind_front(&Monitor::has_caught_up, &monitor),
-                                  [this] { return dispatcher.handled(); }});
-  serve_warning_questions(services,
-                          {std::bind_front(&DeathWarnings::answer, &*death_warnings),
-                           std::bind_front(&DeathWarningSender::answer, &warning_sender)});
+  TRY(convert_old_deaths(services));
+  tasks.add(
+      death_task_kind(services, std::bind_front(&PayoutChecker::enqueue_person_of, &payouts)));
   reported.emplace(services, *stays, claimants);
   TRY(move_into_inbox(services));
   discharges = std::make_unique<DischargeReporter>(
@@ -358,7 +358,7 @@ Result<void> InstitutionParts::State::open_claims() {
       EmbeddedPaymentService::open(reconciler, *local, data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
     return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up() &&
-           death_warnings->has_asked_reporter(one.claim);
+           death_fetcher.has_asked();
   };
   const auto check = [this](const PaymentOrder& one) { return check_order(services, one); };
   const auto on_held = [this](std::size_t count) {
@@ -458,6 +458,7 @@ EventDispatcher::Handlers InstitutionParts::State::event_handlers() {
 void InstitutionParts::State::on_record_event(const ChainEvent& one) {
   const ledger::Event& event = one.event;
   record_indexer.add(event);
+  death_fetcher.on_event(event, (*one.leaves)[one.index]);  // before any later bank order
   pseudonyms.evaluator().on_event(event, one.height, one.index);
   if (const auto registered = contracts::event_as<contracts::RecordRegistered>(event)) {
     if (registered->custodian == services.self) place_bill(services, registered->record);
@@ -488,8 +489,6 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
   premium_collector->on_event(event, leaf, {one.height, LeafNumber{one.index}});
   premiums->on_event(event, leaf);
   payouts.on_event(event, leaf);
-  death_warnings->on_event(event, leaf);
-  warning_sender.on_event(event, leaf);
   governance.on_event(event);
   if (const auto product = contracts::event_as<contracts::ProductRegistered>(event)) {
     content_exchange->on_product(*product);
@@ -598,7 +597,7 @@ void InstitutionParts::on_certified(Height height) { state_->dispatcher.on_certi
 void InstitutionParts::on_connection(const InstitutionId& institution) {
   state_->peers.on_connection(institution);
   state_->presence.on_connection(institution);
-  state_->warning_sender.on_online(institution);
+  state_->death_fetcher.on_connection(institution);
 }
 
 bool InstitutionParts::watch() {
@@ -632,8 +631,7 @@ ApiParts InstitutionParts::api_parts() const {
         const auto directory = all.region_directory.get();
         const regions::Region* const region = directory ? (*directory)->find(chain) : nullptr;
         return region != nullptr ? region->name : std::string();
-      },
-      &*all.death_warnings};
+      }};
 }
 
 std::vector<ApiRoute> InstitutionParts::routes() const {
@@ -675,6 +673,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  policy_balance_routes(),
                  policy_officer_routes(),
                  policy_money_routes(),
+                 death_routes(all.death_register),
                  account_routes(all.accounts),
                  erasure_routes(*all.erasures, *all.destroyer),
                  access_report_routes(all.reports),

@@ -23,7 +23,7 @@
 #include "node/claims/accounts/account_messages.h"
 #include "node/claims/common/claim_messages.h"
 #include "node/claims/common/counter_messages.h"
-#include "node/claims/insurer/cases/death_warnings.h"
+#include "node/insurance/deaths/death_messages.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/insurance/products/pre_existing_query.h"
 #include "node/persons/attestation/shown_persons.h"
@@ -73,10 +73,10 @@ using NodeMessages = TypeTable<
     node::ReasonsAnswer, node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
     node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
-    node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathWarningRequest,
-    node::DeathWarningReply, node::WarningQuestion, node::WarningAnswer, node::MisreportedRequest,
-    node::MisreportedReply, node::FormQuestion, node::FormAnswer, node::DeathFileQuestion,
-    node::DeathFileAnswer, node::DebtQuestion, node::DebtAnswer>;
+    node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathsQuestion,
+    node::DeathsAnswer, node::DeathsPage, node::DeathReports, node::ReportedDeaths,
+    node::MisreportedRequest, node::MisreportedReply, node::FormQuestion, node::FormAnswer,
+    node::DeathFileQuestion, node::DeathFileAnswer, node::DebtQuestion, node::DebtAnswer>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

@@ -11,6 +11,7 @@
 #include "cli/dashboard/dashboard_command.h"
 #include "cli/erasure/erasure_commands.h"
 #include "cli/explorer/chain_commands.h"
+#include "cli/insurance/death_commands.h"
 #include "cli/interfaces/feed_commands.h"
 #include "cli/interfaces/interface_commands.h"
 #include "cli/interfaces/token_commands.h"
@@ -50,6 +51,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_consent_commands(app, context);
   baolian::cli::add_record_commands(app, context);
   baolian::cli::add_policy_commands(app, context);
+  baolian::cli::add_death_commands(app, context);
   baolian::cli::add_administration_commands(app, context);
   baolian::cli::add_discharge_command(app, context);
   baolian::cli::add_counter_commands(app, context);

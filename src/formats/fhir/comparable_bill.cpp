@@ -82,6 +82,13 @@ std::string details_text(const contracts::BillDetails& details) {
   return out;
 }
 
+/// Empty for a bill that states no death, as details_text().
+std::string death_text(const ClaimPayload& bill) {
+  const auto death = std::ranges::find(bill.problems, contracts::ProblemCode::possible_death,
+                                       &contracts::Problem::code);
+  return death == bill.problems.end() ? "" : "death" + std::to_string(death->detail);
+}
+
 }  // namespace
 
 std::string comparable_bill(const ClaimPayload& bill) {
@@ -100,7 +107,7 @@ std::string comparable_bill(const ClaimPayload& bill) {
          part(normalized(bill.encounter_number)) + part(std::to_string(bill.admitted.value)) +
          part(std::to_string(bill.discharged.value)) + part(normalized(bill.department)) +
          part(sorted(std::move(diagnoses))) + part(sorted(std::move(invoices))) +
-         details_text(bill.details);
+         details_text(bill.details) + death_text(bill);
 }
 
 }  // namespace baolian::fhir

@@ -8,6 +8,7 @@
 
 #include "core/normalized_text.h"
 #include "formats/fhir/dates.h"
+#include "formats/fhir/fhir_death.h"
 #include "formats/fhir/fhir_details.h"
 #include "formats/fhir/fhir_diagnosis.h"
 #include "formats/fhir/fhir_file.h"
@@ -310,6 +311,9 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
     payload.problems.push_back({ProblemCode::currency_absent, context.money.without_currency()});
   }
   TRY(std::set<const BundleEntry*> sources, append_diagnoses(bundle, stay, payload));
+  TRY(const auto death,
+      stated_death(*patient, encounter, payload.discharged_day, options.utc_offset_minutes));
+  if (death && !stay.is_reversed) payload.problems.push_back(*death);
   // Problems are reported in the order of their codes, and for each code in the order of the
   // invoices.
   std::ranges::stable_sort(payload.problems, {}, &Problem::code);
@@ -341,10 +345,7 @@ std::string inactive_note(const Bundle& bundle, const Stay& stay) {
   if (!patient.has_value()) return "";
   const JsonNode& record = *(*patient)->resource;
   const JsonNode* active = record.find("active");
-  const JsonNode* deceased = record.find("deceasedBoolean");
-  const bool is_dead = record.find("deceasedDateTime") != nullptr ||
-                       (deceased != nullptr && deceased->text == "true");
-  if (active == nullptr || active->text != "false" || is_dead) return "";
+  if (active == nullptr || active->text != "false" || is_deceased(record)) return "";
   return (*patient)->place() +
          ": the record is marked as not active; check that it is the person's valid record";
 }

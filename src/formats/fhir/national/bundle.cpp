@@ -261,6 +261,16 @@ std::string system_of_number(const std::string& number, const std::vector<std::s
   return takes_it(kResidentNumbers) ? kResidentNumbers : *std::ranges::find_if(systems, takes_it);
 }
 
+/// The member of the Patient, with its comma, if the 2402 states a death. Systems fill `die_date` of
+/// the living with texts such as 1900-01-01, which are no time here.
+std::string deceased_member(const NationalStay& stay, int zone) {
+  if (stay.discharge == nullptr) return "";
+  const JsonNode* discharge = member_in(stay.discharge->input, "dscginfo");
+  if (const auto time = local_time(discharge, "die_date", "", zone))
+    return R"(,"deceasedDateTime":)" + json_quoted(*time);
+  return field_of(discharge, "dscg_way") == "5" ? R"(,"deceasedBoolean":true)" : "";
+}
+
 /// The number decides, not `psn_cert_type`: residence permits and social security cards have
 /// numbers like the identity card's.
 Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& options) {
@@ -281,10 +291,11 @@ Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& op
     if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
   }
   return fmt::format(R"({{"resourceType":"Patient","id":"patient",)"
-                     R"("identifier":[{{"system":{},"value":{}}}]{}}})",
+                     R"("identifier":[{{"system":{},"value":{}}}]{}{}}})",
                      json_quoted(system_of_number(number, options.person_id_systems)),
                      json_quoted(number),
-                     name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]");
+                     name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]",
+                     deceased_member(stay, options.utc_offset_minutes));
 }
 
 /// The time of the latest line, or `start` if that is later.
