@@ -241,7 +241,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   DeathRegister death_register{services};
   DeathFetcher death_fetcher{services,
                              {std::bind_front(&Monitor::has_caught_up, &monitor),
-                              std::bind_front(&PayoutChecker::enqueue_person_of, &payouts)}};
+                              std::bind_front(&PayoutChecker::enqueue, &payouts)}};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::optional<CaseTasks> case_tasks;
   std::unique_ptr<DecisionCountersigner> countersign;

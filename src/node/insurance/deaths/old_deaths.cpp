@@ -5,6 +5,7 @@
 #include "contracts/calendar.h"
 #include "node/claims/insurer/cases/death_task.h"
 #include "node/claims/years/held_years.h"
+#include "node/runtime/store/case_answers.h"
 
 namespace baolian::node {
 namespace {
@@ -100,18 +101,16 @@ void convert_death_warning(const Services& services, const ClaimId& id, Changes&
   changes.erase(kDeathWarnings, id);
   const OldEndedCovers& ended = (*row)->ended;
   if (claim->insurer() != services.self || (ended.backdated == 0 && ended.later == 0)) return;
-  const auto closed = services.store.get(kClosedPayoutCases,
-                                         cause_of(PayoutCaseKind::possible_death, id, ended.tag));
+  const auto closed =
+      last_answer_to(services.store, cause_of(PayoutCaseKind::possible_death, id, ended.tag));
   if (!closed || !*closed) {
     return keep_as_warning(services, id, claim->policy, ended.backdated > 0 ? 0 : kDayNotStated,
                            (*row)->at, changes);
   }
-  auto answer =
-      services.tasks.answer_row({.kind = std::string(kPossibleDeath), .subject = as_subject(id)},
-                                {.choice = std::string(kGrantStands),
-                                 .note = (*closed)->reason,
-                                 .member = (*closed)->by,
-                                 .at = (*closed)->since});
+  TaskAnswer stands = **closed;
+  stands.choice = kGrantStands;
+  auto answer = services.tasks.answer_row(
+      {.kind = std::string(kPossibleDeath), .subject = as_subject(id)}, stands);
   if (answer) changes.add(*std::move(answer));
 }
 
@@ -123,7 +122,7 @@ void convert_death_case(const Services& services, const ClaimId& id, Changes& ch
   if (!claim || !row || !*row) return;
   const auto is_open = [&](const PayoutCase& one) {
     return one.kind == kKind && one.cause != cause_of(kKind, id) &&
-           !services.store.has(kClosedPayoutCases, one.cause);
+           !is_answered(services.store, one.cause);
   };
   if (std::ranges::any_of((*row)->cases, is_open))
     keep_as_warning(services, id, claim->policy, 0, newest_block_time(services), changes);

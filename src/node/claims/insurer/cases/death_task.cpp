@@ -6,6 +6,7 @@
 #include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/posted_openings.h"
 
@@ -36,12 +37,10 @@ Result<bool> is_grant_checked(const Services& services, const ClaimId& id, const
   TRY(const auto answer, services.tasks.last_answer(kPossibleDeath, as_subject(id)));
   if (answer && answer->choice == kGrantStands && answer->at >= death.known_at) return true;
   // Release 0.4 named a closed case by the insurer that had recorded the death.
-  const auto was_closed = [&](const InstitutionId& recorder) {
-    return services.store.has(kClosedPayoutCases,
-                              cause_of(PayoutCaseKind::possible_death, id, recorder, true));
-  };
-  return (death.is_confirmed &&
-          std::ranges::any_of(all_institutions(services.state()), was_closed)) ||
+  std::vector<Hash> causes;
+  for (const InstitutionId& recorder : all_institutions(services.state()))
+    causes.push_back(cause_of(PayoutCaseKind::possible_death, id, recorder, true));
+  return (death.is_confirmed && is_any_answered(services.store, causes)) ||
          have_adjusters_decided_after(services, id, death.known_at);
 }
 
