@@ -113,6 +113,8 @@ add_test(NAME history_program COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURC
 set_tests_properties(history_program PROPERTIES LABELS script TIMEOUT 120)
 baolian_e2e(insurance/policy_life)
 baolian_e2e(insurance/mistaken_deaths)
+baolian_e2e(insurance/death_register)
+baolian_e2e(insurance/death_upgrade)
 baolian_e2e(insurance/class_change)
 baolian_e2e(claims/offline_hospital)
 baolian_e2e(claims/broken_link)

@@ -7,14 +7,13 @@ import json
 import re
 import sys
 import time
-from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from support import network
-from support.network import bundles, check
+from support.network import ACCEPT, bundles, check
 from support.region_scenes import back_up, restore
 from support.settlement_files import ROOT, Json
 from support.settlement_network import City, bill, calendar, person_number
@@ -48,8 +47,8 @@ class Patient:
         claim = self.payer(node, month)["claim"]
         self.city.follow(node, "hospital-a")
         self.city.wait(f"{node} reviews stay {month} with {entries}", lambda: self.city.claim(node, claim).get("state") == "in_review")
-        answer = self.city.net.cli(f"{node}-adjuster", "claim", "review", claim, "--reason=checked", *entries, fine=(1, 2) if doubt else (0,))
-        check(doubt in answer.get("message", ""), f"the doubt '{doubt}' stops the signature: {answer}")
+        answer = self.city.net.cli(f"{node}-adjuster", "claim", "review", claim, "--reason=checked", *entries, fine=(1, 2, 3) if doubt else (0,))
+        check(doubt in json.dumps(answer), f"the doubt '{doubt}' stops the signature: {answer}")
 
     def is_granted(self, node: str, month: int, yuan: int) -> None:
         self.city.wait(f"{node} grants {yuan} for stay {month}", lambda: self.payer(node, month).get("granted_fen") == yuan * 100)
@@ -62,7 +61,7 @@ class Patient:
         file = net.root / f"end-{reason}{last_day}-{self.policies[node][:8]}-{time.monotonic_ns()}.json"
         day = ["--last-day", last_day] if last_day else []
         net.cli(f"{node}-registrar", "policy", "end", self.policies[node], "--reason", reason, *day, "--form=F-1", "--output", file)
-        net.cli("bureau-officer", "policy", "approve", file)
+        net.cli("bureau-officer", "policy", "approve", file, ACCEPT)
         return file
 
     def cases(self, node: str, claim: str) -> set[str]:
@@ -72,14 +71,14 @@ class Patient:
         return [order.get(field) for order in self.city.ask(f"{SECOND}-adjuster", f"/v1/payments?amounts=0&claim={claim}")["payments"]]
 
     def is_held(self, claim: str) -> None:
-        self.city.wait("a case holds the order", lambda: self.orders(claim, "held") == ["possible_death"] and "possible_death" in self.cases(SECOND, claim))
+        self.city.wait("a case holds the order", lambda: self.orders(claim, "held") == ["payee_dead"] and "possible_death" in self.cases(SECOND, claim))
 
     def leaves_in_review(self) -> str:
         """The patient pays all, so the payout goes by bank. Returns the claim."""
         self.report(6, "C", 20000)
         claim = self.payer(SECOND, 6)["claim"]
         self.city.wait("the claim is in review", lambda: "decision" in self.cases(SECOND, claim))
-        self.city.net.cli("hospital-a-registrar", "counter", "leave", self.stays[6]["stay"], "--paid=20000.00", "--anyway")
+        self.city.net.cli("hospital-a-registrar", "counter", "leave", self.stays[6]["stay"], "--paid=20000.00")
         return claim
 
 
@@ -122,7 +121,7 @@ def entered_expense(one: Patient) -> None:
     one.city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND]], "end": True})
     one.report(5, "C")
     one.review(SECOND, 6, doubt="4,000.00")
-    one.review(SECOND, 6, "--anyway")
+    one.review(SECOND, 6, ACCEPT)
     one.is_granted(SECOND, 6, 8600)
 
 
@@ -148,7 +147,7 @@ def time_without_cover(one: Patient) -> None:
     one.is_granted(FIRST, 5, 0)
     one.report(5, "C", 20000, 10000, days=("01", "06"))
     one.review(FIRST, 5, doubt="(cosmetic)")
-    one.review(FIRST, 5, "--refuse-item=2=cosmetic", "--anyway")  # the item has another day now
+    one.review(FIRST, 5, "--refuse-item=2=cosmetic", ACCEPT)  # the item has another day now
     one.is_granted(FIRST, 5, 2800)
 
 
@@ -188,12 +187,12 @@ def death_while_ruling_waits(one: Patient, recorder: str) -> None:
     one.city.start("hospital-a")
     one.city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
     one.review(SECOND, 6, doubt="may have died")
-    one.review(SECOND, 6, "--anyway")
+    one.review(SECOND, 6, ACCEPT)
     one.is_granted(SECOND, 6, 10000)
 
 
 def deaths_while_rulings_wait(linked: Patient, unlinked: Patient) -> None:
-    """A shared stay shows the payer the end of the first cover. Of the third, only the hospital can tell."""
+    """The payer has shared a stay with the first insurer, and none with the third."""
     linked.report(5, "C", 20000)
     linked.review(SECOND, 5)
     linked.is_granted(SECOND, 5, 8600)
@@ -209,13 +208,16 @@ def death_in_hospital(one: Patient) -> None:
     one.is_granted(FIRST, 5, 2800)
     claim = one.payer(SECOND, 5)["claim"]
     net.cli("hospital-a-registrar", "counter", "leave", one.stays[5]["stay"], "--paid=17200.00")
-    one.end(THIRD if THIRD in one.policies else FIRST, "death", "2026-05-05")
+    recorder = THIRD if THIRD in one.policies else FIRST
+    one.end(recorder, "death", "2026-05-05")
     one.review(SECOND, 5)
     one.is_held(claim)
     # For a second after the ruling, the node still lists the case of the review, which has no amount.
     one.city.wait("the order has its case", lambda: any(
         case["claim"] == claim and case.get("paid_fen") for case in net.cli(f"{SECOND}-adjuster", "claim", "cases")["cases"]))
-    net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=alive", "--pay-in-full")
+    net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=alive", "--pay-in-full", fine=(1, 2, 3))
+    one.is_held(claim)  # only an officer takes a registered death back
+    one.end(recorder, "alive")
     one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
 
 
@@ -231,7 +233,7 @@ def death_after_cover(one: Patient, stranger: Patient) -> None:
     check((policy["to"], policy["state"]) == ("2026-05-10", "active"), f"the cover stays as it was: {policy}")
     again = one.city.net.cli(f"{FIRST}-registrar", "policy", "end", one.policies[FIRST], "--reason=death", "--last-day=2026-06-08", "--form=F-1",
                              "--output", one.city.net.root / "again.json")
-    check(again["unchanged"] == 1 and "deaths_recorded" not in again, f"the insurer knows the death: {again}")
+    check(again["unchanged"] == 1, f"the insurer knows the death: {again}")
     outdated, unrelated = one.approved(SECOND, "death", "2026-06-08"), stranger.approved(SECOND, "death", "2026-06-08")
     one.end(FIRST, "alive")
     one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
@@ -269,7 +271,7 @@ def corrected_death(one: Patient) -> None:
 
 
 def declined_for_death(one: Patient, recorder: str, *ruling: str) -> None:
-    """The recorder has a claim on the stay, or only the hospital can tell of its record."""
+    """The recorder has a claim on the stay, or none."""
     one.report(6, "C", 20000)
     claim = one.payer(SECOND, 6)["claim"]
     one.end(recorder, "death", "2026-05-08")
@@ -284,27 +286,8 @@ def declined_for_death(one: Patient, recorder: str, *ruling: str) -> None:
     one.city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
     options = json.dumps(one.city.net.cli(f"{SECOND}-adjuster", "claim", "options", claim))
     check("death_withdrawn" in options, f"the adjusters learn why: {options}")
-    one.review(SECOND, 6, "--anyway")
+    one.review(SECOND, 6, ACCEPT)
     one.is_granted(SECOND, 6, 8600 if recorder == FIRST else 10000)
-
-
-def death_after_many_mistakes(one: Patient) -> None:
-    """The payer takes nine changes of a warning. The ninth rules the death out, and the tenth is true."""
-    claim = one.leaves_in_review()
-
-    def is_in_doubt() -> bool:
-        return "possible_death" in one.cases(SECOND, claim)
-
-    for day in "2026-05-08", "2026-06-03", *("", "2026-05-08") * 3:
-        one.end(THIRD, "death" if day else "alive", day)
-        one.city.wait(f"the payer learns of the change to '{day}'", lambda day=day: is_in_doubt() == bool(day))
-        time.sleep(2 if day == "2026-06-03" else 0)  # nothing shows when the payer has this change
-    for reason, day in ("alive", ""), ("death", "2026-05-08"):
-        one.end(THIRD, reason, day)
-        time.sleep(2)
-        one.review(SECOND, 6, doubt="may have died")
-    one.review(SECOND, 6, "--anyway")
-    one.is_held(claim)
 
 
 def death_today(one: Patient) -> None:
@@ -330,115 +313,26 @@ def death_today(one: Patient) -> None:
 
 
 def death_beside_another_end(one: Patient) -> None:
-    """The person has left the first insurer. The third has no consent, so only the hospital can tell of its end."""
+    """The person has left the first insurer, which is no death. The third has no consent, and so no claim."""
     one.report(6, "C", 20000, days=("11", "12"))
     claim = one.payer(SECOND, 6)["claim"]
-    one.city.wait("the first end opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
+    one.is_granted(SECOND, 6, 10000)
+    check("possible_death" not in one.cases(SECOND, claim), "an end of cover opens no case")
     one.end(THIRD, "death", "2026-06-09")
-    one.city.follow(SECOND, THIRD)
-    one.city.net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=has left")
-    one.city.wait("the death opens another case", lambda: "possible_death" in one.cases(SECOND, claim))
+    one.city.wait("the death opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
 
 
-def warning_lost_in_restore(one: Patient) -> None:
-    """The payer's backup is older than the warning that it confirmed."""
+def death_lost_in_restore(one: Patient) -> None:
+    """The payer's backup is older than the death."""
     city = one.city
     claim = one.leaves_in_review()
     backup = back_up(city, SECOND)
     one.end(THIRD, "death", "2026-05-08")
-    city.wait("the warning opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
-    city.pause("hospital-a")
+    city.wait("the death opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
     restore(city, SECOND, backup)
-    refusal = city.net.cli(f"{SECOND}-adjuster", "payment", "resume", fine=(1, 2))["message"]
-    check("hospital-a" in refusal and "--anyway" in refusal, f"the pause lasts while a hospital is silent: {refusal}")
-    refusal = city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=(1, 2))["message"]
-    check("loss of data" in refusal, f"adjusters are asked, whoever would countersign: {refusal}")
-    city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", "--anyway", fine=None)
-    check("waits_for_hospital" in one.cases(SECOND, claim), "a ruling is signed without the warning")
-    city.resume("hospital-a")
-    city.wait("the hospital repeats its warning", lambda: city.net.cli(f"{SECOND}-adjuster", "payment", "resume", fine=(0, 1)).get("was_paused"))
-    city.wait("the restored payer's ruling returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
-    check(not one.payer(SECOND, 6).get("granted_fen"), "that ruling was not posted")
+    city.wait("the payer fetches the death again", lambda: "possible_death" in one.cases(SECOND, claim))
+    city.net.resume(SECOND)
     one.review(SECOND, 6, doubt="may have died")
-
-
-def rise_after_lost_bills(lost: Patient, outdated: Patient) -> None:
-    """Payer and hospital lose a warning. The hospital also loses one bill, and the correction that moved another behind the death."""
-    city = lost.city
-    outdated.report(6, "C", 20000, days=("01", "02"))
-    of_hospital = back_up(city, "hospital-a")
-    for one in lost, outdated:
-        one.report(6, "C", 20000)
-        one.is_granted(SECOND, 6, 2800)
-    claims = {one: one.payer(SECOND, 6)["claim"] for one in (lost, outdated)}
-
-    def have_cases() -> bool:
-        return all("possible_death" in one.cases(SECOND, claim) for one, claim in claims.items())
-
-    of_payer = back_up(city, SECOND)
-    for one in lost, outdated:
-        one.end(THIRD, "death", "2026-06-03")
-    city.wait("the warnings open cases", have_cases)
-    restore(city, SECOND, of_payer)
-    city.wait("the hospital repeats them unasked", have_cases)
-    restore(city, "hospital-a", of_hospital)
-    restore(city, SECOND, of_payer)
-    city.net.cli(f"{SECOND}-adjuster", "payment", "resume", "--anyway")
-    for one in lost, outdated:
-        city.wait("the split names the lost bill", lambda: "lost the bill" in one.payer(SECOND, 6).get("reason", ""))
-        one.report(5, "C", 20000)  # it takes the deductible, so the later grant would rise
-        one.is_granted(SECOND, 5, 2800)
-        one.review(SECOND, 6, doubt="loss of data")
-        one.review(SECOND, 6, "--verdict=decline", doubt="loss of data")
-    lost.report(6, "C", 20000)
-    city.wait("the resent bill brings the warning", lambda: "possible_death" in lost.cases(SECOND, claims[lost]))
-    lost.review(SECOND, 6, doubt="may have died")
-    lost.review(SECOND, 6, "--anyway")
-    lost.is_granted(SECOND, 6, 16000)
-
-
-def stop_bank(city: City) -> None:
-    city.net.kill(SECOND)
-    city.net.configure(SECOND, payment_program=json.dumps([sys.executable, "-c", "exit(1)"]))
-    city.start(SECOND)
-
-
-def dead_payee_beside_another_end(one: Patient, stranger: Patient) -> None:
-    """The adjusters have answered the hospital's first warning. Its node is away when the death is recorded."""
-    one.end(FIRST, "death", "2026-05-08")
-    claim = one.leaves_in_review()
-    one.city.wait("the warning opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
-    one.review(SECOND, 6, "--anyway")
-    one.city.wait("the order is free", lambda: one.orders(claim, "held") == [None])
-    one.city.net.kill("hospital-a")
-    for dead, insurer in (stranger, FIRST), (one, THIRD):
-        dead.end(insurer, "death", "2026-06-08")
-        one.is_held(claim)
-        one.city.net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=unknown", "--pay-in-full")
-        check(one.orders(claim, "held") == [None], "a silent hospital cannot hold the order for good")
-    one.city.start("hospital-a")
-    one.is_held(claim)
-
-
-def money_after_lost_bills(ordered: Patient, signed: Patient, let_regulator_sign: Callable[[], None]) -> None:
-    """A bank order and a signed ruling wait while the hospital loses their stays, so it would warn of no death."""
-    city = ordered.city
-    backup = back_up(city, "hospital-a")
-    of_order, of_ruling = ordered.leaves_in_review(), signed.leaves_in_review()
-    ordered.review(SECOND, 6)
-    city.wait("the order is free", lambda: ordered.orders(of_order, "held") == [None])
-    city.pause("hospital-a")
-    city.net.cli(f"{SECOND}-adjuster", "claim", "review", of_ruling, "--reason=checked", fine=None)
-    check("waits_for_hospital" in signed.cases(SECOND, of_ruling), "the ruling is signed")
-    restore(city, "hospital-a", backup)
-    city.wait("the hospital's time begins", lambda: "reporter_asked" in str(city.ask(f"{SECOND}-adjuster", f"/v1/claims/{of_ruling}/timeline")))
-    ordered.is_held(of_order)
-    let_regulator_sign()
-    city.wait("the ruling on the lost stay returns to the adjusters", lambda: "decision" in signed.cases(SECOND, of_ruling))
-    signed.review(SECOND, 6, doubt="loss of data")
-    ordered.report(6, "C", 20000)
-    ordered.review(SECOND, 6)
-    city.wait("the resent bill frees the order", lambda: ordered.orders(of_order, "held") == [None])
 
 
 def audited_fall(one: Patient) -> None:
@@ -471,22 +365,19 @@ def enrol(city: City) -> list[Patient]:
     deceased = [Patient(city, number, {FIRST: both[FIRST]}) for number in (12, 13)]
     for number, one in enumerate(deceased, 12):
         one.policies |= Patient(city, number, {SECOND: both[SECOND]}, "2026-05-05").policies
-    unpaid = [Patient(city, 14, both), *(Patient(city, number, {SECOND: both[SECOND]}) for number in (15, 16))]
     expired = Patient(city, 17, {FIRST: both[FIRST]}, "2026-05-10")
     expired.policies |= Patient(city, 17, {SECOND: both[SECOND]}).policies
     mistaken = Patient(city, 18, both)
     declined = [Patient(city, 21, both), Patient(city, 22, {SECOND: both[SECOND]})]
-    toggled = Patient(city, 23, {SECOND: both[SECOND]})
-    reviewed = (*declined, toggled, expired, mistaken, *deceased, *unpaid, linked, unlinked, restored)
+    reviewed = (*declined, expired, mistaken, *deceased, linked, unlinked, restored)
     city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND] for one in reviewed], "reason": "sample"})
-    with_deductible = {SECOND: city.net.publish(json.loads(town), SECOND)}
-    dying = [deceased[1], declined[1], toggled, unlinked, leaving, restored, Patient(city, 10, with_deductible), Patient(city, 11, with_deductible), *unpaid]
+    dying = [deceased[1], declined[1], unlinked, leaving, restored]
     unconfirmed = {"product": city.net.publish(json.loads(town), THIRD), **city.consent_terms,
                    "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in dying]}
     for one, policy in zip(dying, city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]):
         one.policies[THIRD] = policy
-    return [*patients, *deceased, expired, mistaken, Patient(city, 19, {FIRST: both[FIRST]}), *declined, toggled,
-            Patient(city, 20, {SECOND: both[SECOND]}), linked, *dying[3:]]
+    return [*patients, *deceased, expired, mistaken, Patient(city, 19, {FIRST: both[FIRST]}), *declined,
+            Patient(city, 20, {SECOND: both[SECOND]}), linked, *dying[2:]]
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -494,13 +385,13 @@ def test(_network: object, options: argparse.Namespace) -> None:
         city = City(options, 3, {"hospital-a": "hospital", "hospital-b": "hospital"})
         try:
             city.start()
-            *patients, linked, unlinked, leaving, restored, lost, outdated, moved, ordered, signed = enrol(city)
+            *patients, linked, unlinked, leaving, restored = enrol(city)
             days.go_to(date(2026, 6, 10))
             stranger = patients.pop()
             plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year, death_in_hospital, death_in_hospital,
                      lambda one: death_after_cover(one, stranger), death_today, corrected_death,
                      lambda one: declined_for_death(one, FIRST, "--verdict=decline"),
-                     lambda one: declined_for_death(one, THIRD, "--refuse-item=1=died", "--pay-nothing", "--anyway"), death_after_many_mistakes]
+                     lambda one: declined_for_death(one, THIRD, "--refuse-item=1=died", "--pay-nothing", ACCEPT)]
             with ThreadPoolExecutor(len(patients)) as threads:
                 list(threads.map(lambda play, one: play(one), plays, patients))
             audited_fall(patients[2])
@@ -511,11 +402,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             leaving.end(FIRST, "request", "2026-06-10")
             days.go_to(date(2026, 6, 13))
             death_beside_another_end(leaving)
-            warning_lost_in_restore(restored)
-            rise_after_lost_bills(lost, outdated)
-            stop_bank(city)
-            dead_payee_beside_another_end(moved, patients[0])
-            money_after_lost_bills(ordered, signed, lambda: days.go_to(date(2026, 6, 20)))
+            death_lost_in_restore(restored)
         finally:
             city.close(options.keep)
 

@@ -144,7 +144,7 @@ class Scene:
         seen = self.policy("approve", file, "--check", profile=OFFICER)["lines"]
         self.refused("no officer's signature", "send", file)
         check(not any(one in file.read_text() for one in self.persons), "the file shows no number")
-        self.policy("approve", file, profile=OFFICER)
+        self.policy("approve", file, network.ACCEPT, profile=OFFICER)
         return file, seen, self.policy("send", file)
 
     def restart(self, *names, meanwhile):

@@ -16,7 +16,7 @@ from support.network import check
 from insurance.policy_life import ADJUSTER, CLERK, EXAMPLE, FAILING, HOSPITAL, INSURER, OFFICER, Scene
 from support.settlement_network import DAY_S, City, calendar
 
-BUREAU_ERRANDS, REPORTED_DEATHS = 160, 165  # tables of local/
+BUREAU_ERRANDS, DEATHS = 160, 126  # tables of local/
 LOG_BLOCK, LOG_HEADER = 32_768, 7  # RocksDB's write-ahead log
 # Never answers as long as a file exists.
 HANGING = """import os, pathlib, sys, time
@@ -182,10 +182,12 @@ def unreadable_row(scene):
     policy = scene.enrol([dead], scene.family)[0]
     scene.by_officer("end", policy, "--reason", "death", "--last-day", scene.days.today.isoformat(), "--form", "S-1")
     stop(net, INSURER)
-    check(evaluators.stolen(net, f"garble:{REPORTED_DEATHS}", INSURER) == {"rows": 1}, "the node has recorded one death")
+    stop(net, "bureau")  # its entry would replace the row
+    check(evaluators.stolen(net, f"garble:{DEATHS}", INSURER) == {"rows": 1}, "the node has recorded one death")
     start(scene, INSURER)
     scene.refused("store_corrupt", "enrol", "--person", dead, "--product", scene.town, "--from", "2027-02-01", "--to", "2027-12-20")
     scene.city.wait("the node warns", lambda: "cannot be read" in warnings(scene, INSURER))
+    start(scene, "bureau")
     scene.enrol([scene.person()], scene.town)
 
 

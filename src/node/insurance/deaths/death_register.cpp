@@ -7,6 +7,7 @@
 #include "crypto/sealed_box.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/tasks/task_routes.h"
 
 namespace baolian::node {

@@ -31,20 +31,22 @@ Result<v1::EnterDeaths::Out> enter_deaths(DeathRegister& deaths, const ApiCall& 
   TRY(require_register(services));
   if (in.lines.empty() || in.lines.size() > v1::EnterDeaths::kLinesMax)
     return api::bad_body("'lines' must have 1 to 1,000 persons");
+  std::vector<Result<DeathEntry>> lines;
+  std::map<std::string, std::set<std::uint32_t>> days;
+  for (const v1::DeathInput& line : in.lines) {
+    const Result<DeathEntry>& entry = lines.emplace_back(read_death_line(services, line));
+    if (entry) days[entry->person].insert(entry->died_on);
+  }
   std::vector<v1::RefusedLine> refused;
   std::vector<DeathEntry> entries;
-  std::map<std::string, std::uint32_t> days;
   std::set<std::string> persons;
-  for (std::size_t i = 0; i < in.lines.size(); ++i) {
-    Result<DeathEntry> entry = read_death_line(services, in.lines[i]);
-    if (!entry) {
-      refused.push_back({i, entry.error().context});
-    } else if (const auto [first, is_first] = days.emplace(entry->person, entry->died_on);
-               is_first) {
-      persons.insert(entry->person);
-      entries.push_back(*std::move(entry));
-    } else if (first->second != entry->died_on) {
-      return api::bad_body(fmt::format("line {} gives a person a second day of death", i + 1));
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (!lines[i]) {
+      refused.push_back({i, lines[i].error().context});
+    } else if (days.at(lines[i]->person).size() > 1) {
+      refused.push_back({i, "another line gives this person another day"});
+    } else if (persons.insert(lines[i]->person).second) {
+      entries.push_back(*lines[i]);
     }
   }
   TRY(api::log_looks(services, call.member, "death import", persons));

@@ -47,7 +47,7 @@ struct EnterDeaths {
         FIELD(entered, "new and changed entries"),
         FIELD(unchanged, "lines that the register had"),
         FIELD(tasks, kAnyLength, "one `reported_death` for each line that differs from its entry"),
-        FIELD(refused, kAnyLength, "lines with an impossible day"),
+        FIELD(refused, kAnyLength, "lines with an impossible day, or with two days for one person"),
     };
   };
 };

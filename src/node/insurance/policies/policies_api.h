@@ -277,6 +277,7 @@ struct ChangeLine {
   std::optional<std::string> reason = {};
   std::optional<std::string> form = {};
   std::optional<std::string> last_day = {};
+  std::optional<std::string> died_on = {};
   std::optional<std::uint64_t> paid_fen = {};
   std::optional<std::vector<OpeningSum>> sums = {};
 
@@ -286,6 +287,7 @@ struct ChangeLine {
       OMITTED_FIELD(reason, "of an end"),
       OMITTED_FIELD(form, "the paper of an end"),
       OMITTED_FIELD(last_day, "of cover after an end"),
+      OMITTED_FIELD(died_on, "a date, or `alive`. Whoever signs enters it with `POST /v1/deaths`"),
       OMITTED_FIELD(paid_fen, "of an opening balance"),
       OMITTED_FIELD(sums, "of an opening balance"),
   };

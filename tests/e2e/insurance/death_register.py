@@ -1,0 +1,208 @@
+"""The bureau's register of deaths reaches each insurer, and a bill can state a death."""
+from __future__ import annotations
+
+import argparse
+import itertools
+import sys
+from datetime import date
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+from support import network
+from support.network import ACCEPT, bundles, check
+from support.region_scenes import back_up, restore
+from support.settlement_files import ROOT, Json
+from support.settlement_network import City, bill, calendar, person_number
+
+A, B = "insurer-0", "insurer-1"
+HOSPITAL, OFFICER, CLERK = "hospital-a", "bureau-officer", "hospital-a-registrar"
+NUMBERS = itertools.count(1)
+
+
+class Insured:
+    """Insurer B pays 2,800.00 of the stay from 1 to 5 June. The cover at insurer A ran out before it."""
+
+    def __init__(self, city: City, products: dict[str, str]) -> None:
+        self.city, self.net, self.number = city, city.net, person_number(next(NUMBERS))
+        self.policies = {node: city.enrol(node, products[node], [self.number], "2026-01-01", last)[0] for node, last in ((A, "2026-05-20"), (B, "2026-12-31"))}
+        self.claim = ""
+
+    def file(self, text: str = "") -> Path:
+        path = self.net.root / f"file-{next(NUMBERS)}.csv"
+        if text:
+            path.write_text(text, encoding="utf-8")
+        return path
+
+    def prepare(self, node: str, day: str) -> Path:
+        file, reason = self.file(), ["--reason=alive"] if day == "alive" else ["--reason=death", "--last-day", day]
+        self.net.cli(f"{node}-registrar", "policy", "end", self.policies[node], *reason, "--form=S-1", "--output", file)
+        return file
+
+    def record(self, node: str, day: str, *options: str) -> None:
+        file = self.prepare(node, day)
+        self.net.cli(OFFICER, "policy", "approve", file, *options)
+        self.net.cli(f"{node}-registrar", "policy", "send", file)
+
+    def stay(self, route: str = "discharges", patient: Json | None = None, encounter: Json | None = None) -> Json:
+        """After `discharges` the payout goes by bank."""
+        items = [{"name": "drug", "class": "C", "amount": "20000"}]
+        bundle = bill(f"S{self.number[-6:]}", self.number, {"from": "2026-06-01", "to": "2026-06-05", "invoices": [{"number": 1, "public": "0", "items": items}]})
+        bundles.resources(bundle, "Patient")[0].update(patient or {})
+        bundles.resources(bundle, "Encounter")[0].update(encounter or {})
+        answer = self.city.ask(CLERK, f"/v1/{route}", bundle)
+        stay = answer.get("stay") or answer["discharges"][0]["encounter"]
+        self.claim = self.city.wait("the claim", lambda: self.city.ask(CLERK, f"/v1/stays/{stay}")["payers"])[0]["claim"]
+        return answer
+
+    def task(self) -> Json:
+        return self.city.try_to_ask(f"{B}-adjuster", f"/v1/tasks/possible_death-{self.claim}")[0] or {}
+
+    def has_task(self, words: str, choices: list[str]) -> Json:
+        task = self.city.wait(f"a task with '{words}'", lambda: words in str(self.task().get("facts")) and self.task())
+        check(task["choices"] == choices and task["holds"] == ["bank_order"], task)
+        self.city.wait("the task is listed", lambda: task["id"] in [one["id"] for one in tasks(self.city, f"{B}-adjuster", "possible_death")])
+        return task
+
+    def order(self) -> Json:
+        return self.city.wait("the bank order", lambda: self.city.ask(f"{B}-adjuster", f"/v1/payments?amounts=0&claim={self.claim}")["payments"])[0]
+
+    def is_held(self) -> None:
+        self.city.wait("the order is held", lambda: self.order().get("held"))
+        check(self.order()["attempts"] == 0, f"the bank never got the order: {self.order()}")
+
+    def is_paid(self) -> None:
+        self.city.wait("the order is paid", lambda: self.order()["state"] == "posted")
+        check(not self.task(), "the task has ended")
+
+    def registered(self) -> str | None:
+        return next((one["died_on"] for one in self.net.cli(OFFICER, "death", "list")["deaths"] if one["person"] == self.number), None)
+
+    def name_heir(self) -> None:
+        heir = self.file(person_number(900 + next(NUMBERS)))
+        for member in "registrar", "adjuster":
+            self.net.cli(f"{B}-{member}", "policy", "payee", self.policies[B], "--person-file", heir, "--form=G-1")
+
+
+def tasks(city: City, member: str, kind: str) -> list[Json]:
+    return city.ask(member, f"/v1/tasks?kind={kind}")["tasks"]
+
+
+def answer(city: City, member: str, task: str, *options: str) -> None:
+    city.net.cli(member, "task", "answer", task, "--accept", city.net.cli(member, "task", "show", task)["fingerprint"], *options)
+
+
+def stay_after_death(one: Insured) -> None:
+    """The two insurers share no stay, so only the bureau can link their policies."""
+    one.record(A, "2026-05-08")
+    check(one.registered() == "2026-05-08", "the approval writes the register")
+    one.stay()
+    one.has_task("Decide the claim", [])
+    one.city.pause(HOSPITAL)
+    doubts = [doubt["code"] for doubt in one.city.ask(f"{B}-adjuster", f"/v1/claims/{one.claim}/options", {})["doubts"]]
+    check("possible_death" in doubts, f"the adjusters need no hospital to learn of it: {doubts}")
+    one.city.resume(HOSPITAL)
+    one.net.cli(f"{B}-adjuster", "claim", "review", one.claim, "--reason=the day of discharge is wrong", ACCEPT)
+    one.has_task("Name the heir", [])
+    one.is_held()
+    one.name_heir()
+    one.is_paid()
+
+
+def death_after_the_grant(one: Insured) -> None:
+    check(one.stay("counter/settle?wait_ms=30000")["complete"], "nobody has died yet")
+    one.city.pause(HOSPITAL)
+    one.net.cli(OFFICER, "death", "import", one.file(f"身份证号,死亡日期\n{one.number},2026-05-30\n"))
+    answer(one.city, f"{B}-adjuster", one.has_task("2026-05-30", ["grant_stands"])["id"])
+    check(not one.task(), "the grant stands")
+    one.city.resume(HOSPITAL)
+
+
+def death_in_the_stay(at_counter: Insured, by_bank: Insured, mistaken: Insured, earlier: Insured) -> None:
+    expired = {"hospitalization": {"dischargeDisposition": {"coding": [{"code": "exp"}]}}}
+    split = at_counter.stay("counter/settle?wait_ms=30000", encounter=expired)
+    check(split["complete"] and split["payers"][0]["pays_fen"] == 280_000 and not at_counter.task(), f"the counter settles at once: {split}")
+    for one in by_bank, mistaken:
+        one.stay(encounter=expired)
+        one.has_task("Name the heir", ["alive"])
+        one.is_held()
+    by_bank.name_heir()
+    by_bank.is_paid()
+    answer(mistaken.city, f"{B}-adjuster", mistaken.task()["id"])
+    mistaken.is_paid()
+    earlier.stay(patient={"deceasedDateTime": "2026-06-04T23:00:00+08:00"})
+    earlier.has_task("Decide the claim", ["alive"])
+
+
+def old_list_after_alive(one: Insured, other: Insured) -> None:
+    old_list = one.file(f"身份证号,死亡日期\n{one.number},2026-06-08\n")
+    check(one.net.cli(OFFICER, "death", "import", old_list)["entered"] == 1, "the list is entered")
+    one.stay()
+    one.has_task("Name the heir", [])
+    one.is_held()
+    file = one.prepare(B, "alive")
+    stop = one.net.cli(OFFICER, "policy", "approve", file, fine=(3,))
+    check("2026-06-08 -> alive" in str(stop["task"]) and "cosignature" not in file.read_text() and one.registered() == "2026-06-08", stop)
+    one.net.cli(OFFICER, "policy", "approve", file, "--accept", stop["fingerprint"])
+    one.is_paid()
+    again = one.net.cli(OFFICER, "death", "import", one.file(old_list.read_text("utf-8") + f"{other.number},2026-06-09\n"), fine=(1,))
+    check((again["entered"], len(again["tasks"]), one.registered()) == (1, 1, "alive"), f"the person stays alive: {again}")
+    check(again["tasks"] == [task["id"] for task in tasks(one.city, OFFICER, "reported_death")], "the officer has the task")
+    answer(one.city, OFFICER, again["tasks"][0], "--choice=reject")
+    check(one.registered() == "alive" and not tasks(one.city, OFFICER, "reported_death"), "the officer rejects the line")
+    taken_back = one.net.cli(OFFICER, "death", "import", "--alive", one.file(other.number), fine=(1,))
+    answer(one.city, OFFICER, taken_back["tasks"][0], "--choice=enter")
+    check(other.registered() == "alive", "an officer corrects an imported line")
+
+
+def bad_lines(one: Insured) -> None:
+    lines = [{"person": {"value": one.number}, "died_on": day} for day in ("2026-06-11", "yesterday", "1970-01-01", "2026-06-01", "2026-06-02")]
+    refused = one.city.ask(OFFICER, "/v1/deaths", {"lines": lines})["refused"]
+    check([line["index"] for line in refused] == list(range(5)), f"no impossible day is entered, and no day of two is chosen: {refused}")
+    check(one.city.try_to_ask(f"{B}-adjuster", "/v1/deaths")[1] and one.registered() is None, "only an officer reads the register")
+
+
+def bureau_is_away(dead: Insured, early: Insured, late: Insured) -> None:
+    """The bureau then returns from a backup without the death."""
+    city = dead.city
+    backup = back_up(city, "bureau")
+    file = dead.prepare(A, "2026-06-07")
+    dead.net.cli(OFFICER, "policy", "approve", file)
+    city.net.kill("bureau")
+    early.stay()
+    early.is_paid()
+    dead.net.cli(f"{A}-registrar", "policy", "send", file)
+    task, = city.wait("the task", lambda: tasks(city, f"{B}-adjuster", "deaths_unchecked"))
+    check(not tasks(city, f"{A}-adjuster", "deaths_unchecked"), "an insurer knows its own record")
+    late.stay()
+    late.is_held()
+    city.net.kill(B)
+    city.start(B)
+    city.wait("the task outlasts a restart", lambda: tasks(city, f"{B}-adjuster", "deaths_unchecked"))
+    late.is_held()
+    answer(city, f"{B}-adjuster", task["id"])
+    late.is_paid()
+    restore(city, "bureau", backup)
+    city.wait("the insurer reports its record again", lambda: dead.registered() == "2026-06-07")
+
+
+def start_with_products(city: City) -> dict[str, str]:
+    city.start()
+    return {node: city.publish(node, ROOT / "examples/products/counter-city.json") for node in (A, B)}
+
+
+def test(_network: object, options: argparse.Namespace) -> None:
+    with calendar(options, date(2025, 12, 31)) as days:
+        city = City(options, 2, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"))
+        try:
+            products = start_with_products(city)
+            scenes = [stay_after_death, death_in_the_stay, bad_lines, bureau_is_away, death_after_the_grant, old_list_after_alive]
+            casts = [[Insured(city, products) for _ in range(scene.__code__.co_argcount)] for scene in scenes]
+            days.go_to(date(2026, 6, 10))
+            for scene, cast in zip(scenes, casts):
+                scene(*cast)
+        finally:
+            city.close(options.keep)
+
+
+if __name__ == "__main__":
+    network.main(test)
