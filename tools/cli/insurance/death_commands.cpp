@@ -35,7 +35,7 @@ struct DeathListOptions {
   bool are_alive = false;
 };
 
-/// The lines for the node with their places in the file, and the rows that the file itself rules out.
+/// The lines for the node with their places in the file, and the rows that are not sent.
 struct DeathList {
   v1::EnterDeaths::In in;
   std::vector<std::size_t> places;

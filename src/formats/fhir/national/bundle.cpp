@@ -261,8 +261,8 @@ std::string system_of_number(const std::string& number, const std::vector<std::s
   return takes_it(kResidentNumbers) ? kResidentNumbers : *std::ranges::find_if(systems, takes_it);
 }
 
-/// The member of the Patient, with its comma, if the 2402 states a death. Systems fill `die_date` of
-/// the living with texts such as 1900-01-01, which are no time here.
+/// The Patient's member, with its comma, if the 2402 states a death. A `die_date` such as
+/// 1900-01-01 is no time here, and states nothing.
 std::string deceased_member(const NationalStay& stay, int zone) {
   if (stay.discharge == nullptr) return "";
   const JsonNode* discharge = member_in(stay.discharge->input, "dscginfo");

@@ -1,6 +1,6 @@
-/// An insurer's copy of the bureaus' registers of deaths. The insurer fetches it at each start, each
-/// hour, on a bureau's signal, and when the chain records a death. It also reports its own deaths
-/// that a register lacks, as after an upgrade or a bureau's restore.
+/// An insurer's copy of the bureaus' registers of deaths. It is fetched at each start, each hour,
+/// on a bureau's signal, and when the chain records a death. The insurer also reports its own
+/// deaths that a register lacks, as after an upgrade or a bureau's restore.
 ///
 /// While a bureau does not answer and the chain has another insurer's death that is newer than the
 /// last fetch, the task `deaths_unchecked` holds all bank orders.
