@@ -50,8 +50,8 @@ class Insured:
         bundles.resources(bundle, "Patient")[0].update(patient or {})
         bundles.resources(bundle, "Encounter")[0].update(encounter or {})
         answer = self.city.ask(CLERK, f"/v1/{route}", bundle)
-        stay = answer.get("stay") or answer["discharges"][0]["encounter"]
-        self.claim = self.city.wait("the claim", lambda: self.city.ask(CLERK, f"/v1/stays/{stay}")["payers"])[0]["claim"]
+        claim, = answer.get("payers") or answer["discharges"][0]["claims"]
+        self.claim = claim["claim"]
         return answer
 
     def task(self) -> Json:
