@@ -16,6 +16,7 @@ from support.settlement_network import City, bill, calendar, person_number
 
 A, B = "insurer-0", "insurer-1"
 HOSPITAL, OFFICER, CLERK = "hospital-a", "bureau-officer", "hospital-a-registrar"
+HEIR = "999999198505040046"
 NUMBERS = itertools.count(1)
 
 
@@ -78,7 +79,7 @@ class Insured:
         return next((one["died_on"] for one in self.net.cli(OFFICER, "death", "list")["deaths"] if one["person"] == self.number), None)
 
     def name_heir(self) -> None:
-        heir = self.file(person_number(900 + next(NUMBERS)))
+        heir = self.file(HEIR)
         for member in "registrar", "adjuster":
             self.net.cli(f"{B}-{member}", "policy", "payee", self.policies[B], "--person-file", heir, "--form=G-1")
 
@@ -181,6 +182,7 @@ def bureau_is_away(dead: Insured, early: Insured, late: Insured) -> None:
     late.is_held()
     answer(city, f"{B}-adjuster", task["id"])
     late.is_paid()
+    city.start("bureau")
     restore(city, "bureau", backup)
     city.wait("the insurer reports its record again", lambda: dead.registered() == "2026-06-07")
 
