@@ -38,6 +38,9 @@
 #include "node/claims/insurer/desk/desk_routes.h"
 #include "node/claims/insurer/desk/letter_routes.h"
 #include "node/claims/insurer/desk/search.h"
+#include "node/claims/insurer/payments/bank_tasks.h"
+#include "node/claims/insurer/payments/chain_bookings.h"
+#include "node/claims/insurer/payments/old_payments.h"
 #include "node/claims/insurer/risk/risk_routes.h"
 #include "node/consortium/administration/needs.h"
 #include "node/consortium/administration/routes.h"
@@ -99,6 +102,7 @@
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/old_files.h"
 #include "node/runtime/store/reencryption.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/store_copy.h"
 #include "node/runtime/submit/readiness.h"
 #include "node/runtime/tasks/task_routes.h"
@@ -232,6 +236,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
   std::optional<PaymentProgram> payment_program;
+  ChainBookings bookings{services};
   ClaimWork work{reconciler, std::bind_front(&Readiness::since, &readiness)};
   ClaimIndex index{services};
   Recovering recovering{
@@ -301,6 +306,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
                 [this] { return update_warnings(); }};
 
   Result<void> open_discharges();
+  Result<void> open_payments();
   Result<void> open_claims();
   void add_recovery_parts();
   void report_needs();
@@ -352,12 +358,14 @@ Result<void> InstitutionParts::State::open_discharges() {
   return ok();
 }
 
-Result<void> InstitutionParts::State::open_claims() {
+Result<void> InstitutionParts::State::open_payments() {
   const std::string& data = config.data_directory;
   TRY(payment_service,
       EmbeddedPaymentService::open(reconciler, *local, data + "/payment-service", wall_clock));
+  TRY(const TimeMs restored_at, last_restore(*local));
+  TRY(book_old_payments(*local, *payment_service, restored_at));
   const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up() &&
+    return is_order_owed(services.state(), one) && monitor.has_caught_up() &&
            death_fetcher.has_asked();
   };
   const auto check = [this](const PaymentOrder& one) { return check_order(services, one); };
@@ -370,16 +378,28 @@ Result<void> InstitutionParts::State::open_claims() {
   if (!config.payment_program.empty()) {
     const auto is_still_owed = [this, is_owed, check](const Hash& decision) {
       const auto order = payments->find(decision);
-      return order && !order->answer && is_owed(*order) && check(*order).hold == Hold::none;
+      return order && order->is_open() && !order->answer && is_owed(*order) &&
+             check(*order).hold == Hold::none;
     };
     service = &payment_program.emplace(
         reconciler, config, is_still_owed,
         std::bind_front(&Monitor::set_problem, &monitor, "payment program"));
   }
   const auto wake = [this] { claims->wake_payments(); };
-  TRY(payments, PaymentOutbox::open(
-                    *local, *service, wall_clock,
-                    {.is_owed = is_owed, .on_answer = wake, .check = check, .on_held = on_held}));
+  TRY(payments,
+      PaymentOutbox::open(*local, *service, wall_clock,
+                          {.is_owed = is_owed,
+                           .on_answer = wake,
+                           .check = check,
+                           .on_held = on_held,
+                           .on_rebuilt = std::bind_front(&ChainBookings::on_rebuilt, &bookings)}));
+  add_bank_tasks(services, *payments);
+  return ok();
+}
+
+Result<void> InstitutionParts::State::open_claims() {
+  const std::string& data = config.data_directory;
+  TRY(open_payments());
   adjudication = std::make_unique<ClaimAdjudicator>(
       services,
       ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work, index,
@@ -480,6 +500,7 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
   record_indexer.flush();  // the events of skipped blocks come without on_progress
   claims->on_event(event, leaf);
   claim_notices->on_event(event, one.height);
+  bookings.on_event(event);
   destroyer->on_event(event);
   exporter.on_event(event);
   money_tasks->on_event(event);

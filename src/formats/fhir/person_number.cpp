@@ -134,4 +134,8 @@ Result<PersonNumber> read_person_number(std::string_view text,
   return fail(Errc::bad_argument, wrong_form(number, has_residents));
 }
 
+bool is_test_person(std::string_view number) {
+  return has_resident_form(number) && number.starts_with(kTestRegion);
+}
+
 }  // namespace baolian::fhir

@@ -40,5 +40,7 @@ Result<PersonNumber> read_person_number(std::string_view text,
 
 /// Whether the number has 17 digits followed by a digit or X. Requires: a normalized number.
 bool has_resident_form(std::string_view number);
+/// Whether it is also of region 999999.
+bool is_test_person(std::string_view number);
 
 }  // namespace baolian::fhir

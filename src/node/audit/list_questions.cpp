@@ -15,7 +15,7 @@
 #include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
 #include "node/audit/legal_bases.h"
-#include "node/claims/insurer/decisions/held_payments.h"
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
 #include "node/runtime/api/api_fields.h"
@@ -94,7 +94,9 @@ constexpr const char* kPayoutsAnswer =
 void add_amount(const Services& services, const contracts::ClaimPaid& paid, json& row) {
   const auto amounts = services.openings.amounts(services.state(), paid.claim, paid.number);
   if (!amounts) return;
-  const auto moved = moved_amount(services, paid.claim, paid.number, amounts->difference);
+  const auto moved = amounts->payee == PayeeKind::person
+                         ? moved_by_bank(services.store, paid.claim, paid.number)
+                         : Result<std::int64_t>(amounts->difference);
   if (!moved) return;
   row["amount_fen"] = *moved;
   row["nothing_paid"] = *moved == 0;

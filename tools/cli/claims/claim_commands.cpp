@@ -65,6 +65,11 @@ Result<void> add_listed_details(ApiClient& client, json& claims) {
   return ok();
 }
 
+/// The chain calls a claim paid once its order is closed.
+std::string shown_claim_state(const json& claim) {
+  return text_at(claim, claim.contains("unpaid") ? "unpaid" : "state");
+}
+
 void print_listed_claims(const json& answer) {
   const json& claims = answer["claims"];
   if (claims.empty() || !claims.front().contains("details")) return print_claims(answer);
@@ -79,7 +84,7 @@ void print_listed_claims(const json& answer) {
   for (const json& claim : claims) {
     const json& one = claim["details"];
     table.add_row(
-        {text_at(claim, "claim"), text_at(claim, "state"), text_at(claim, "reporter_name"),
+        {text_at(claim, "claim"), shown_claim_state(claim), text_at(claim, "reporter_name"),
          text_at(one, "patient_name"), text_at(one, "person"), text_at(one, "outcome"),
          money_at(one, "payable_fen", exact_text_at(one, "currency")), listed(one["reasons"])});
   }
@@ -103,7 +108,9 @@ void print_claim(const json& claim) {
   for (const auto& [name, value] : claim.items()) {
     const bool is_time = name.ends_with("_ms") && value.is_number_unsigned();
     const std::uint64_t time = is_time ? value.get<std::uint64_t>() : 0;
-    const std::string text = time > 0 ? iso_time(time) : text_at(claim, name.c_str());
+    if (name == "unpaid") continue;
+    std::string text = time > 0 ? iso_time(time) : text_at(claim, name.c_str());
+    if (name == "state") text = shown_claim_state(claim);
     fmt::print("{:<16} {}\n", input::printable(name), is_time && time == 0 ? "-" : text);
   }
 }
@@ -166,7 +173,7 @@ void print_claims(const json& answer) {
   if (std::any_of(answer["claims"].begin(), answer["claims"].end(), has_grant)) {
     amounts = {{"granted", "granted_fen"},
                {"set off", "set_off_fen"},
-               {"paid", "payable_fen"},
+               {"payout", "payable_fen"},
                {"difference", "difference_fen"},
                {"overpaid", "kept_fen"}};
   }
@@ -177,7 +184,7 @@ void print_claims(const json& answer) {
   input::Table table(columns);
   for (const auto& claim : answer["claims"]) {
     std::vector<std::string> row = {text_at(claim, "claim"),
-                                    text_at(claim, "state"),
+                                    shown_claim_state(claim),
                                     text_at(claim, "insurer_name"),
                                     text_at(claim, "reporter_name"),
                                     iso_time(number_at(claim, "filed_ms")),

@@ -34,7 +34,7 @@ void print_denial(const json& answer) {
 std::string payment_in_chinese(const std::string& state) {
   if (state == "ordered") return "已下达付款指令";
   if (state == "refused") return "支付机构拒付，将重试";
-  return "已支付";
+  return state == "cancelled" ? "付款指令已撤销" : "已支付";
 }
 
 /// The texts themselves say outcome and sums.
@@ -56,7 +56,8 @@ void print_in_chinese(const Profile& profile, const json& answer) {
 void print_explanation(const Profile& profile, const json& answer, const std::string& language) {
   if (language == "zh") return print_in_chinese(profile, answer);
   const std::string currency = answer.value("currency", "CNY");
-  print_filled(answer, "claim {claim}: {state}\n");
+  print_filled(answer, answer.contains("unpaid") ? "claim {claim}: not paid, order {unpaid}\n"
+                                                 : "claim {claim}: {state}\n");
   print_denial(answer);
   for (const auto& decision : answer["decisions"]) {
     fmt::print("\ndecision {}: {}\ndecided {} {}\n", number_at(decision, "number"),
@@ -184,14 +185,16 @@ void print_payments(const json& answer) {
   for (const auto& payment : answer["payments"]) {
     const std::string currency = payment.value("currency", "CNY");
     if (payment.contains("amount_fen")) totals[currency] += signed_number_at(payment, "amount_fen");
-    std::vector<std::string> row = {iso_time(number_at(payment, "ordered_ms")),
-                                    text_at(payment, "claim"),
-                                    std::to_string(number_at(payment, "decision")),
-                                    money_at(payment, "amount_fen", currency),
-                                    text_at(payment, "state"),
-                                    std::to_string(number_at(payment, "attempts")),
-                                    text_at(payment, "reference"),
-                                    text_at(payment, "reason")};
+    std::vector<std::string> row = {
+        iso_time(number_at(payment, "ordered_ms")),
+        text_at(payment, "claim"),
+        std::to_string(number_at(payment, "decision")),
+        money_at(payment, "amount_fen", currency),
+        text_at(payment, "state") +
+            (exact_text_at(payment, "account") == "test_bank" ? " (test_bank)" : ""),
+        std::to_string(number_at(payment, "attempts")),
+        text_at(payment, "reference"),
+        text_at(payment, "reason")};
     if (has_payees) row.push_back(text_at(payment, "payee"));
     table.add_row(std::move(row));
   }
@@ -228,25 +231,37 @@ void print_recomputed(const json& answer) {
 }
 
 void add_payment_outcome(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("outcome", "Record whether the bank has paid a held order");
+  auto* command = group.add_subcommand("outcome", "Record what the bank says about an order");
   command->footer(
       "For a held order to which the payment program gave no answer. Ask the bank first, and have\n"
-      "it stop an order that is still open. An unpaid order stays held until its reason is "
-      "gone.\n\n"
+      "it stop an order that is still open. An unpaid order stays held until its reason is gone.\n"
+      "--reference also books an order that you paid by hand, because the bank refuses it or the\n"
+      "node has no payment_program. --returned reverses a payment. A new order then waits until "
+      "an\n"
+      "adjuster answers its task.\n\n"
       "Examples:\n  baolian payment outcome 41d0… --decision 1 --unpaid\n"
-      "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071");
+      "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071\n"
+      "  baolian payment outcome 41d0… --decision 1 --returned --reference BANK-0071");
   const auto id = add_required(*command, "claim", "claim id");
   auto number = std::make_shared<std::uint16_t>();
   command->add_option("--decision", *number, "as in 'payment list'")->required();
   const auto reference = add_optional(*command, "--reference", "the bank has paid, with this one");
   const auto is_unpaid = add_switch(*command, "--unpaid", "the bank has not paid, and will not");
-  command->callback([id, number, reference, is_unpaid, &context] {
-    const json body = {
+  const auto is_returned =
+      add_switch(*command, "--returned", "the payment of --reference came back");
+  const auto reason = add_optional(*command, "--reason", "why it came back");
+  command->callback([id, number, reference, is_unpaid, is_returned, reason, &context] {
+    json body = {
         {"claim", *id}, {"decision", *number}, {"reference", *reference}, {"unpaid", *is_unpaid}};
-    show(context, context.post("/v1/payments/outcome", body), [](const json& answer) {
-      print_filled(answer, exact_text_at(answer, "reference").empty()
-                               ? "recorded: not paid\n"
-                               : "recorded: paid, reference {reference}\n");
+    if (*is_returned) body["returned"] = true;
+    if (!reason->empty()) body["reason"] = *reason;
+    show(context, context.post("/v1/payments/outcome", body), [&](const json& answer) {
+      if (*is_returned) {
+        return print_filled(
+            answer, "recorded: returned. The new order is {state}; see 'baolian task list'\n");
+      }
+      print_filled(answer,
+                   *is_unpaid ? "recorded: not paid\n" : "recorded: paid, reference {reference}\n");
     });
   });
 }
@@ -285,7 +300,8 @@ void add_payment_commands(CLI::App& app, Context& context) {
   auto limit = std::make_shared<std::uint32_t>(1'000);
   list->add_option("--limit", *limit, "with amounts: the newest so many, 1000 if not given")
       ->check(CLI::PositiveNumber);
-  const auto state = add_optional(*list, "--state", "only ordered, refused, paid or posted");
+  const auto state =
+      add_optional(*list, "--state", "only ordered, refused, paid, posted, cancelled or returned");
   const auto payees = add_switch(*list, "--payees", "also amounts and payees' numbers, recorded");
   list->callback([amounts, flag, period, limit, state, payees, &context] {
     const auto times = read_period(*period);

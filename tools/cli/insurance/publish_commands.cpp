@@ -148,6 +148,10 @@ void print_policy(const json& policy) {
              text_at(policy, "state"),
              policy.contains("paid_fen") ? money(number_at(policy, "paid_fen"), currency)
                                          : "not shown, denied: " + text_at(policy, "code"));
+  if (number_at(policy, "unpaid_fen") > 0) {
+    fmt::print("unpaid   {}; see 'baolian payment list'\n",
+               money_at(policy, "unpaid_fen", currency));
+  }
   if (policy.contains("class_name")) {
     fmt::print("class    {}\npremium  {}\n", text_at(policy["class_name"], "en"),
                text_at(policy, "premium_source"));

@@ -4,13 +4,13 @@
 
 #include "contracts/consent/consent.h"
 #include "formats/fhir/money.h"
+#include "node/claims/common/journal.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/key_history.h"
 #include "node/persons/correspondence/service_counters.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/payment_order.h"
-#include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/staff_task.h"
 
 namespace baolian::node {
 namespace {
@@ -23,12 +23,6 @@ using contracts::id_cast;
 /// decision is the decision's number.
 constexpr std::uint32_t kPapersOverdue = 0x2'0000;
 constexpr std::uint32_t kReviewRequested = 0x1000'0000;
-
-bool is_cancelled(const LocalStore& store, const Hash& decision) {
-  auto order = or_throw(store.get(kOpenPayments, decision));
-  if (!order) order = or_throw(store.get(kPostedPayments, decision));
-  return order && order->instruction.amount == 0;
-}
 
 /// "800.00 元", or "230.00 元，比此前减少 400.00 元".
 std::string settled_amount(const ledger::Genesis& genesis, const DecisionAmounts& amounts) {
@@ -50,11 +44,12 @@ void ClaimNotices::on_event(const ledger::Event& event, Height height) {
   } else if (const auto decided = event_as<contracts::ClaimDecided>(event)) {
     if (decided->insurer == services_.self) on_decided(*decided);
   } else if (const auto paid = event_as<contracts::ClaimPaid>(event)) {
-    // A payout of 0 is posted as paid too, but the person gets no money.
+    // A payout of 0 and a cancelled order are posted as paid too, but the person gets no money.
     if (paid->insurer != services_.self) return;
     const auto amounts = services_.openings.amounts(services_.state(), paid->claim, paid->number);
     if (!amounts || amounts->by_bank() == 0) return;
-    if (!is_cancelled(services_.store, decision_id(paid->claim, paid->number))) {
+    const Hash order = decision_id(paid->claim, paid->number);
+    if (or_throw(find_entry_of(services_.store, as_subject(paid->claim), order))) {
       as_insurer(NoticeKind::paid, paid->claim, paid->number);
     }
   } else if (const auto review = event_as<contracts::ReviewRequested>(event)) {

@@ -5,6 +5,7 @@
 #include "contracts/calendar.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/public_contents.h"
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/policy_years.h"
 #include "node/insurance/policies/enrolment.h"
@@ -173,6 +174,28 @@ Result<void> add_replayed_year(const ApiCall& call, const PolicyId& id, v1::Show
   return ok();
 }
 
+/// The sums of the decisions include orders that the journal has not paid.
+Result<void> take_off_unpaid(const Services& services, const PolicyId& policy,
+                             const std::vector<ClaimId>& claims_of_year, v1::ShowPolicy::Out& out) {
+  std::uint64_t of_year = 0;
+  std::uint64_t of_policy = 0;
+  for (const ClaimId& id : claims_of_year) {
+    TRY(const std::uint64_t unpaid, unpaid_amount(services, id));
+    of_year += unpaid;
+    const auto claim = contracts::find_claim(services.state(), id);
+    if (claim && claim->policy == policy) of_policy += unpaid;
+  }
+  if (out.paid_fen) {
+    out.unpaid_fen = std::min(of_policy, *out.paid_fen);
+    *out.paid_fen -= *out.unpaid_fen;
+  }
+  if (out.year) {
+    out.year->unpaid_fen = std::min(of_year, out.year->paid_fen);
+    out.year->paid_fen -= out.year->unpaid_fen;
+  }
+  return ok();
+}
+
 Result<v1::ShowPolicy::Out> show_policy(const ApiCall& call, const v1::ShowPolicy::In& in) {
   const PolicyId& id = in.policy;
   const auto policy = contracts::find_policy(call.services.state(), id);
@@ -203,6 +226,7 @@ Result<v1::ShowPolicy::Out> show_policy(const ApiCall& call, const v1::ShowPolic
   }
   if (paid) out.paid_fen = paid->amount;
   TRY(add_replayed_year(call, id, out));
+  TRY(take_off_unpaid(call.services, id, claims, out));
   return out;
 }
 

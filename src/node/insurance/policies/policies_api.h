@@ -153,6 +153,7 @@ struct YearAmounts {
   std::vector<PolicyId> policies = {};
   std::uint64_t granted_fen = 0;
   std::uint64_t paid_fen = 0;
+  std::uint64_t unpaid_fen = 0;
   std::uint64_t set_off_fen = 0;
   std::uint64_t overpayment_fen = 0;
   std::uint64_t limit_used_fen = 0;
@@ -161,8 +162,9 @@ struct YearAmounts {
       FIELD(policies, kAnyLength, "that share deductibles and limits, the earliest first"),
       FIELD(granted_fen, "what the terms give for the year's decided bills"),
       FIELD(paid_fen, "for these bills, less what came back"),
+      FIELD(unpaid_fen, "decided, but the bank has not paid it"),
       FIELD(set_off_fen, "granted, but withheld for overpayments on other bills"),
-      FIELD(overpayment_fen, "paid less granted"),
+      FIELD(overpayment_fen, "paid and unpaid, less granted"),
       FIELD(limit_used_fen, "of the total limit: the grants and the opening balances"),
   };
 };
@@ -191,6 +193,7 @@ struct ShowPolicy {
     std::optional<Height> access_height = {};
     std::optional<AccessDenial> denial = {};
     std::optional<std::uint64_t> paid_fen = {};
+    std::optional<std::uint64_t> unpaid_fen = {};
     std::optional<std::vector<PolicySum>> accumulators = {};
     std::optional<YearAmounts> year = {};
 
@@ -201,7 +204,8 @@ struct ShowPolicy {
         OMITTED_FIELD(proposed_payee, "the same, until a second member confirms it"),
         OMITTED_FIELD(access_height, "the block that records the access"),
         INLINE_FIELDS(denial),
-        OMITTED_FIELD(paid_fen, "the total of its payouts"),
+        OMITTED_FIELD(paid_fen, "the total of its payouts that are paid"),
+        OMITTED_FIELD(unpaid_fen, "decided, but the bank has not paid it"),
         OMITTED_FIELD(accumulators, "what it has used up"),
         OMITTED_FIELD(year, "absent if this node lacks a decision"),
     };

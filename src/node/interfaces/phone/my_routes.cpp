@@ -6,6 +6,7 @@
 #include "node/audit/key_rows.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/insurer/desk/letter_routes.h"
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/interfaces/phone/own_data.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/persons/attestation/allowed_writes.h"
@@ -322,9 +323,11 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
           decision &&
           (!decision->settled || (decision->settled->replaces == 0 &&
                                   decision->settled->payee == contracts::PayeeKind::person));
-      if (is_by_bank && now < decision->paid_at + kReminderMs) {
-        add("paid", claim.insurer(), decision->paid_at)["claim"] = id.hex();
-      }
+      // Nor whether the order of a replaced decision was cancelled.
+      const auto payout = contracts::find_payout(state, id);
+      if (!is_by_bank || (payout && payout->number != n)) continue;
+      TRY(const TimeMs paid_at, paid_time(services, id, n, decision->paid_at));
+      if (now < paid_at + kReminderMs) add("paid", claim.insurer(), paid_at)["claim"] = id.hex();
     }
   }
   std::map<std::pair<InstitutionId, ProductId>, TimeMs> ends;  // a renewed policy needs no reminder

@@ -7,6 +7,7 @@
 #include "contracts/claims/claims.h"
 #include "node/claims/common/case_file.h"
 #include "node/claims/insurer/desk/search.h"
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/payment_outbox.h"
 #include "node/interfaces/systems/fhir_elements.h"
 #include "node/interfaces/systems/fhir_routes.h"
@@ -34,6 +35,7 @@ struct Settlement {
   std::int64_t paid = 0;         ///< by bank and through accounts, less what came back
   bool is_for_hospital = false;  ///< the last money that moved
   bool is_outdated = false;      ///< the bill was corrected or the claim reopened since
+  bool is_returned = false;      ///< a transfer came back, and is still owed
   TimeMs decided_at;
   TimeMs paid_at;
   std::string reference;  ///< of the last payment
@@ -42,6 +44,8 @@ struct Settlement {
 Settlement settlement_of(const ApiCall& call, const ClaimOfStay& one) {
   Settlement out;
   const auto payout = contracts::find_payout(call.services.state(), one.id);
+  out.is_returned =
+      or_throw(unpaid_after_all(call.services, one.id, one.claim)) == PaymentState::returned;
   std::int64_t unpaid = 0;
   for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
     const auto decision = contracts::find_decision(call.services.state(), one.id, number);
@@ -61,19 +65,23 @@ Settlement settlement_of(const ApiCall& call, const ClaimOfStay& one) {
     out.kept_part = amounts->kept;
     out.granted = amounts->granted;
     std::int64_t moved = amounts->difference;
-    if (decision->paid_at == TimeMs{} || (amounts->payee == PayeeKind::person && moved < 0)) {
+    TimeMs paid_at = decision->paid_at;
+    if (one.claim.insurer() == call.services.self && amounts->payee == PayeeKind::person) {
+      moved = or_throw(moved_by_bank(call.services.store, one.id, number));
+      paid_at = std::max(paid_at, or_throw(paid_time(call.services, one.id, number, paid_at)));
+    } else if (paid_at == TimeMs{} || (amounts->payee == PayeeKind::person && moved < 0)) {
       // Lowering an unpaid order moves no money.
       const std::int64_t rest = unpaid + moved;
       unpaid = std::max<std::int64_t>(rest, 0);
       moved = rest - unpaid;
     }
-    if (decision->paid_at == TimeMs{} || moved == 0) continue;
+    if (paid_at == TimeMs{} || moved == 0) continue;
     out.paid += moved;
     // A repayment or its cancellation changes only the sum.
     if (amounts->granted && amounts->payee == PayeeKind::person && amounts->by_bank() == 0)
       continue;
     out.is_for_hospital = amounts->payee == PayeeKind::institution;
-    out.paid_at = std::max(out.paid_at, decision->paid_at);
+    out.paid_at = std::max(out.paid_at, paid_at);
     const auto order = call.node.payments.find(decision_id(one.id, number));
     if (order && order->answer && !order->is_known_unpaid())
       out.reference = order->answer->reference;
@@ -98,7 +106,7 @@ std::string disposition(ClaimPhase phase, const Settlement& settled) {
   if (is_decided && settled.is_known && settled.payable == 0) {
     return settled.granted.value_or(0) > 0 ? "set_off" : "nothing_payable";
   }
-  return std::string(enum_name(phase));
+  return std::string(enum_name(settled.is_returned ? ClaimPhase::decided : phase));
 }
 
 /// The elements that both resources have.

@@ -40,11 +40,11 @@ constexpr const char* kSharedObjects[] = {
     "Check={what holds:bool}",
     // payment_json()
     "Payment={claim decision:int payee? currency state attempts:int reason reference "
-    "ordered_ms:int "
-    "next_attempt_ms:int cancelled_by?:int "
+    "ordered_ms:int order? account?:'bank'|'test_bank' task? "
+    "next_attempt_ms:int cancelled_by?:int returned_fen?:int "
     "amount_fen?:int may_be_paid?:bool may_be_paid_outside?:bool "
     "held?:'bill_corrected'|'money_kept'|'payee_dead'|'payee_changed'|'unreadable'|"
-    "'paused'|'overpayment'|'possible_death'|'payee_minor'}",
+    "'paused'|'overpayment'|'possible_death'|'payee_minor'|'task'|'returned'|'no_bank'}",
     // access_json(); the height is null in an entry of the staff log
     "Access={time_ms:int height:int|null leaf:int outcome reader reader_name member:text|null "
     "member_name? roles:[Role] read_by:'person'|'program' purpose:Purpose basis basis_id:text|null "

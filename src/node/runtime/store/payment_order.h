@@ -18,7 +18,7 @@ using contracts::PayeeKind;
 struct PaymentInstruction {
   static constexpr std::uint32_t kPayeeBytesMax = 128;
   static constexpr std::uint32_t kCurrencyBytesMax = 8;
-  Hash decision;  ///< id of the decision; idempotency key
+  Hash decision;  ///< id of the order: that of its decision, unless a transfer came back
   PayeeKind kind = PayeeKind::person;
   std::string payee;         ///< person id as known to the insurer, or name of an institution
   std::uint64_t amount = 0;  ///< minor units of the currency; above 0
@@ -55,13 +55,16 @@ struct PaymentAnswer {
 };
 
 enum class PaymentState : std::uint8_t {
-  ordered = 1,  ///< stored; the service may have been asked
-  refused = 2,  ///< by the last answer; repeated after a pause
-  paid = 3,     ///< has a reference; claims.pay may not be certified
-  posted = 4,   ///< claims.pay is certified
+  ordered = 1,    ///< stored; the service may have been asked
+  refused = 2,    ///< by the last answer; repeated after a pause
+  paid = 3,       ///< has a reference; claims.pay may not be certified
+  posted = 4,     ///< paid, and claims.pay is certified
+  cancelled = 5,  ///< lowered to 0; claims.pay closes it on the chain all the same
+  returned = 6,   ///< the transfer came back. Never stored: a posted order that another follows
 };
 constexpr auto enum_names(PaymentState) {
-  return std::array<std::string_view, 5>{"", "ordered", "refused", "paid", "posted"};
+  return std::to_array<std::string_view>(
+      {"", "ordered", "refused", "paid", "posted", "cancelled", "returned"});
 }
 
 /// Identifies a person: stored only sealed, never logged.
@@ -78,7 +81,9 @@ struct PaymentOrder {
   std::string last_reason;              ///< of the last refusal, as given by the service
   std::optional<PaymentAnswer> answer;  ///< of the service to the last instruction
   Salt reference_salt;                  ///< for claims.pay's commitment to the reference
+  std::uint32_t earlier_returns = 0;    ///< transfers for this decision that came back
 
+  bool is_open() const { return state == PaymentState::ordered || state == PaymentState::refused; }
   /// No instruction has been paid, and none is on its way.
   bool is_known_unpaid() const { return answer && answer->outcome == PaymentOutcome::refused; }
 
@@ -94,6 +99,7 @@ struct PaymentOrder {
       FIELD(answer, "to the last instruction; once paid, that of the payment"),
       FIELD(reference_salt, "drawn when paid, so that claims.pay says the same after a restart"),
   };
+  ADDED_FIELD(earlier_returns, "transfers for this decision that came back");
 };
 
 }  // namespace baolian::node

@@ -4,12 +4,13 @@
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "node/claims/insurer/decisions/claim_agent.h"
+#include "node/claims/insurer/payments/chain_bookings.h"
 #include "node/claims/insurer/payments/payee.h"
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/records/access/claim_records.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
@@ -29,12 +30,6 @@ RecordFact record_fact(const Services& services, const claims::ClaimRows& rows,
       record == rows.claim.payload || (states_facts(services, rows.claim, record) &&
                                        !is_claim_record_refused(services, rows.id, record));
   return is_needed ? RecordFact::awaited : RecordFact::missing;
-}
-
-PaymentFact payment_fact(const std::optional<PaymentState>& state) {
-  if (!state) return PaymentFact::none;
-  if (state == PaymentState::posted) return PaymentFact::finished;
-  return state == PaymentState::paid ? PaymentFact::paid : PaymentFact::ordered;
 }
 
 LetterFact letter_fact(const LetterStore& letters, const Hash& decision) {
@@ -70,6 +65,14 @@ Result<TimeMs> ask_reporter(const Services& services, const StepId& step) {
   if (!decision) return services.clock();
   return submit_once(services, {"ask", step_hash(step.claim, step.number)},
                      contracts::ClaimsAsk{{}, step.claim, step.number, *decision});
+}
+
+/// A recovered decision may be a repayment.
+Result<void> fetch_and_book(const Services& services, OpeningsRecovery& recovery,
+                            const StepId& step) {
+  const Result<void> fetched = recovery.fetch(step.claim, step.number);
+  TRY(book_repayments(services, step.claim));
+  return fetched;
 }
 
 /// Makes the step decide owed, which asks the hospital for its terms.
@@ -147,7 +150,7 @@ void ClaimAgent::add_insurer_facts(const claims::ClaimRows& rows, claims::LocalF
     if (const auto amounts = services_.openings.amounts(services_.state(), id, one.number)) {
       known.payout = amounts->by_bank();
     }
-    known.payment = payment_fact(parts_.payments.state_of(decision));
+    known.payment = parts_.payments.fact_of(decision);
     known.is_confirmed = store.has(kConfirmedDecisions, decision);
     if (known.payout && facts.has_person) continue;  // finding the regulator takes long
     facts.regulator = escrow_institution_of(services_.members()).value_or(InstitutionId{});
@@ -226,7 +229,7 @@ void ClaimAgent::perform_blocking(const StepId& step) {
     case StepKind::post_signed:
       return parts_.adjudication.post_signed(step.claim);
     case StepKind::fetch_openings:
-      return parts_.work.end(step, parts_.recovery.fetch(step.claim, step.number));
+      return parts_.work.end(step, fetch_and_book(services_, parts_.recovery, step));
     case StepKind::send_openings:
       return parts_.work.end(step, parts_.adjudication.send_openings(step.claim, step.number));
     default:
@@ -248,9 +251,9 @@ Result<void> ClaimAgent::order_payment(const ClaimSnapshot& snapshot, std::uint1
   PaymentOrder order = order_of(snapshot, number);
   TRY(std::string insured, parts_.claimants.get(snapshot.rows.id));
   TRY(order.instruction.payee, payee_of_claim(services_, snapshot.rows.claim, std::move(insured)));
-  TRY(const TimeMs whole_since, store_whole_since(services_.store.rows()));
+  TRY(const TimeMs restored_at, last_restore(services_.store));
   TRY(parts_.payments.order(
-      order, snapshot.rows.decisions[number - 1U].payable->decided_at <= whole_since));
+      order, snapshot.rows.decisions[number - 1U].payable->decided_at <= restored_at));
   // At once: under load the next turn of the controller is some turns of others away.
   send_payments();
   payments_.wake();

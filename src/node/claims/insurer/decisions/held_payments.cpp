@@ -2,96 +2,50 @@
 
 #include <algorithm>
 
-#include "node/claims/insurer/cases/payout_checks.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
+#include "node/claims/insurer/payments/bank_tasks.h"
 #include "node/claims/insurer/payments/payee.h"
+#include "node/claims/insurer/payments/stored_orders.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/payout_cases.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/staff_tasks.h"
+#include "node/runtime/tasks/task_routes.h"
 
 namespace baolian::node {
 namespace {
 
-std::vector<PaymentOrder> orders_of(const PaymentOutbox& payments, const claims::ClaimRows& rows) {
-  std::vector<PaymentOrder> out;
-  for (const claims::DecisionRow& one : rows.decisions) {
-    if (auto order = payments.find(decision_id(rows.id, one.number)))
-      out.push_back(*std::move(order));
-  }
-  return out;
-}
-
-bool is_open_order(const PaymentOrder& order) {
-  return order.state == PaymentState::ordered || order.state == PaymentState::refused;
-}
-
-/// It reads the order's row, because the outbox may be locked.
-Result<std::uint64_t> taken_off_order(const Services& services, const ClaimId& claim,
-                                      std::uint16_t number) {
-  const auto decided = services.openings.amounts(services.state(), claim, number);
-  const Hash decision = decision_id(claim, number);
-  TRY(auto order, services.store.get(kOpenPayments, decision));
-  if (!order) {
-    TRY(order, services.store.get(kPostedPayments, decision));
-  }
-  if (!decided || !order) return std::uint64_t{0};
-  return decided->by_bank() - std::min(decided->by_bank(), order->instruction.amount);
-}
-
 Result<std::uint64_t> taken_off_orders(const Services& services, const claims::ClaimRows& rows) {
+  TRY(const std::vector<PaymentOrder> orders, current_orders(services.store, rows.id, rows.claim));
   std::uint64_t out = 0;
-  for (const claims::DecisionRow& one : rows.decisions) {
-    TRY(const std::uint64_t part, taken_off_order(services, rows.id, one.number));
-    out += part;
+  for (const PaymentOrder& one : orders) {
+    const auto decided = services.openings.amounts(services.state(), rows.id, one.number);
+    if (decided) out += decided->by_bank() - std::min(decided->by_bank(), one.instruction.amount);
   }
   return out;
-}
-
-/// What the decisions from `first` to `last` say was taken off orders.
-Result<std::uint64_t> booked_lowerings(const Services& services, const claims::ClaimRows& rows,
-                                       int first, int last = UINT16_MAX) {
-  std::uint64_t out = 0;
-  for (const claims::DecisionRow& one : rows.decisions) {
-    if (!one.payable || one.number < first || one.number > last) continue;
-    TRY(const KeptDecision kept, services.openings.find(one.payable->decision));
-    const auto& settlement = kept.file.settlement;
-    if (settlement && settlement->reference.empty()) out += settlement->facts.returned;
-  }
-  return out;
-}
-
-/// Whether later decisions say that more was taken off than the orders show. A restore brings an
-/// order back with its first amount.
-Result<bool> lacks_lowering(const Services& services, const claims::ClaimRows& rows,
-                            const PaymentOrder& order) {
-  TRY(const std::uint64_t booked, booked_lowerings(services, rows, order.number + 1));
-  if (booked == 0) return false;
-  TRY(const std::uint64_t taken_off, taken_off_orders(services, rows));
-  return taken_off < booked;
 }
 
 Hold hold_for_bill(const Services& services, const claims::ClaimRows& rows,
                    const PaymentOrder& order) {
-  if (!is_open_order(order) || !rows.payout) return Hold::none;
+  if (!order.is_open() || !rows.payout) return Hold::none;
   // The amount due is unknown until the insurer has decided again.
   if (!rows.payout->is_current(rows.claim) && !contracts::is_over(rows.claim.phase)) {
     return Hold::bill_corrected;
   }
   if (rows.payout->number == order.number) return Hold::none;
-  const Result<bool> is_too_high = lacks_lowering(services, rows, order);
-  if (!is_too_high) return Hold::unreadable;
-  return *is_too_high || open_kept_money(services, rows) > 0 ? Hold::money_kept : Hold::none;
+  const Result<std::uint64_t> excess = unshown_lowerings(services, rows, order.number);
+  if (!excess) return Hold::unreadable;
+  return *excess > 0 || open_kept_money(services, rows) > 0 ? Hold::money_kept : Hold::none;
 }
 
-Result<bool> has_overpayment_case(const Services& services, const ClaimId& claim) {
-  TRY(const auto stored, services.store.get(kPayoutCases, claim));
-  return stored && std::ranges::any_of(stored->cases, [&](const PayoutCase& one) {
-           return holds_orders(one.kind) && !services.store.has(kClosedPayoutCases, one.cause);
-         });
+Hold hold_for_task(std::string_view kind) {
+  if (kind == kRecovering) return Hold::paused;
+  if (kind == "possible_death" || kind == "deaths_unchecked") return Hold::possible_death;
+  return kind == "paid_without_cover" || kind == "paid_duplicate" ? Hold::overpayment : Hold::task;
 }
 
 /// Whether the year's other claims, or a payment outside the network, make the order too high.
@@ -116,39 +70,56 @@ Result<bool> is_year_overpaid(const Services& services, const claims::ClaimRows&
   return has_unbooked_payment(services, rows.claim.policy);
 }
 
-Result<OrderCheck> check_payee(const Services& services, const claims::ClaimRows& rows,
-                               const PaymentOrder& order) {
+/// `for_task`: why a task holds the order. Bill and a dead payee say better what staff must do.
+Result<OrderCheck> check_claim_and_payee(const Services& services, const claims::ClaimRows& rows,
+                                         const PaymentOrder& order, Hold for_task) {
+  if (for_task == Hold::paused) return OrderCheck{for_task};
+  if (const Hold hold = hold_for_bill(services, rows, order); hold != Hold::none)
+    return OrderCheck{hold};
+  TRY(const bool pays_too_much, is_year_overpaid(services, rows, order));
+  if (pays_too_much || for_task == Hold::overpayment) return OrderCheck{Hold::overpayment};
   TRY(std::string insured, ClaimantIndex(services.store).find(rows.id));
   TRY(std::string payee, payee_of_claim(services, rows.claim, std::move(insured)));
   TRY(const bool has_died, is_dead(services, payee));
   if (has_died) return OrderCheck{Hold::payee_dead};
+  if (for_task != Hold::none) return OrderCheck{for_task};
   TRY(const bool is_child, is_minor_payee(services, rows.claim.policy, payee));
   if (is_child) return OrderCheck{Hold::payee_minor};
-  if (payee == order.instruction.payee) return OrderCheck{};
-  if (!order.is_known_unpaid()) return OrderCheck{Hold::payee_changed};
-  return OrderCheck{Hold::none, std::move(payee)};
+  if (payee == order.instruction.payee) payee.clear();
+  if (!payee.empty() && !order.is_known_unpaid()) return OrderCheck{Hold::payee_changed};
+  TRY(const bool waits, waits_after_return(services, order));
+  return OrderCheck{waits ? Hold::returned : Hold::none, std::move(payee)};
 }
 
 }  // namespace
 
-OrderCheck check_order(const Services& services, const PaymentOrder& order) {
-  if (!is_open_order(order)) return {};
-  if (are_payouts_paused(services.store)) return {Hold::paused};
-  const auto rows = claims::read_claim(services.state(), services.epoch(), order.claim);
-  if (!rows) return {};
-  if (const Hold hold = hold_for_bill(services, *rows, order); hold != Hold::none) return {hold};
-  Result<bool> pays_too_much = has_overpayment_case(services, order.claim);
-  if (pays_too_much && !*pays_too_much) pays_too_much = is_year_overpaid(services, *rows, order);
-  if (!pays_too_much || *pays_too_much) {
-    return {pays_too_much ? Hold::overpayment : Hold::unreadable};
-  }
-  const Result<bool> may_be_dead = has_death_case(services, order.claim, rows->claim);
-  if (!may_be_dead || *may_be_dead) return {may_be_dead ? Hold::possible_death : Hold::unreadable};
-  const Result<OrderCheck> out = check_payee(services, *rows, order);
-  return out ? *out : OrderCheck{Hold::unreadable};
+bool is_order_owed(const ledger::StateReader& state, const PaymentOrder& order) {
+  const auto decision = contracts::find_decision(state, order.claim, order.number);
+  return decision && (order.earlier_returns > 0 || decision->paid_at == TimeMs{});
 }
 
-std::string hold_text(Hold hold, const PaymentOrder& order) {
+OrderCheck check_order(const Services& services, const PaymentOrder& order) {
+  auto tasks = services.tasks.holding(Held::bank_order, as_subject(order.claim));
+  if (!tasks) return {Hold::unreadable};
+  std::ranges::stable_partition(*tasks,
+                                [](const StaffTask& one) { return one.kind == kRecovering; });
+  const Hold for_task = tasks->empty() ? Hold::none : hold_for_task(tasks->front().kind);
+  const auto rows = claims::read_claim(services.state(), services.epoch(), order.claim);
+  OrderCheck out{for_task};
+  if (rows)
+    out = check_claim_and_payee(services, *rows, order, for_task)
+              .value_or(OrderCheck{Hold::unreadable});
+  if (!tasks->empty()) out.task = task_id(tasks->front());
+  return out;
+}
+
+Result<bool> waits_after_return(const Services& services, const PaymentOrder& order) {
+  if (order.earlier_returns == 0) return false;
+  TRY(const auto answer, services.tasks.last_answer(kPaymentReturned, order.instruction.decision));
+  return !answer;
+}
+
+std::string hold_text(const OrderCheck& check, const PaymentOrder& order) {
   constexpr auto kTexts = std::to_array<std::string_view>({
       "",
       "held until the corrected bill is decided",
@@ -159,47 +130,55 @@ std::string hold_text(Hold hold, const PaymentOrder& order) {
       "held, because this node cannot read payee or payout: see 'baolian node status'",
       "held after a loss of data: see 'baolian payment resume'",
       "held, because a case says that it pays too much: see 'baolian claim cases'",
-      "held, because the insured person may have died: see 'baolian claim cases'",
+      "held, because the insured person may have died: see 'baolian task list'",
       "held, because the payee is under 18: name the guardian with 'baolian policy payee'",
+      "held by a task: see 'baolian task list'",
+      "held, because the transfer came back: see 'baolian task list'",
+      "waits, because this node has no payment_program",
   });
   static_assert(kTexts.size() == enum_names(Hold{}).size());
-  return std::string(kTexts[static_cast<std::size_t>(hold)]) +
+  return std::string(kTexts[static_cast<std::size_t>(check.hold)]) +
          (order.is_known_unpaid()
               ? ""
               : ". It may have been paid: ask the bank, then run 'baolian payment outcome'");
 }
 
-bool has_held_order(const Services& services, const PaymentOutbox& payments,
-                    const claims::ClaimRows& rows) {
-  return std::ranges::any_of(orders_of(payments, rows), [&](const PaymentOrder& one) {
-    return hold_for_bill(services, rows, one) != Hold::none;
-  });
+bool has_held_order(const Services& services, const claims::ClaimRows& rows) {
+  return std::ranges::any_of(
+      or_throw(current_orders(services.store, rows.id, rows.claim)),
+      [&](const PaymentOrder& one) { return hold_for_bill(services, rows, one) != Hold::none; });
 }
 
-bool has_open_order(const PaymentOutbox& payments, const claims::ClaimRows& rows) {
-  return std::ranges::any_of(orders_of(payments, rows), is_open_order);
+bool has_open_order(const Services& services, const claims::ClaimRows& rows) {
+  return std::ranges::any_of(or_throw(current_orders(services.store, rows.id, rows.claim)),
+                             &PaymentOrder::is_open);
 }
 
-Result<std::int64_t> moved_amount(const Services& services, const ClaimId& claim,
-                                  std::uint16_t number, std::int64_t difference) {
-  if (difference >= 0) {
-    TRY(const std::uint64_t taken_off, taken_off_order(services, claim, number));
-    return difference - static_cast<std::int64_t>(taken_off);
+Result<std::uint64_t> booked_lowerings(const Services& services, const claims::ClaimRows& rows,
+                                       std::uint16_t after) {
+  std::uint64_t out = 0;
+  for (const claims::DecisionRow& one : rows.decisions) {
+    if (!one.payable || one.number <= after) continue;
+    TRY(const KeptDecision kept, services.openings.find(one.payable->decision));
+    const auto& settlement = kept.file.settlement;
+    if (settlement && settlement->reference.empty()) out += settlement->facts.returned;
   }
-  const auto rows = claims::read_claim(services.state(), services.epoch(), claim);
-  if (!rows) return difference;
-  TRY(const std::uint64_t taken_off, taken_off_orders(services, *rows));
-  if (taken_off == 0) return difference;
-  TRY(const std::uint64_t before, booked_lowerings(services, *rows, 1, number - 1));
-  TRY(const std::uint64_t own, booked_lowerings(services, *rows, number, number));
-  return difference +
-         static_cast<std::int64_t>(std::min(own, taken_off - std::min(taken_off, before)));
+  return out;
+}
+
+Result<std::uint64_t> unshown_lowerings(const Services& services, const claims::ClaimRows& rows,
+                                        std::uint16_t after) {
+  TRY(const std::uint64_t booked, booked_lowerings(services, rows, after));
+  if (booked == 0) return booked;
+  TRY(const std::uint64_t taken_off, taken_off_orders(services, rows));
+  return booked - std::min(booked, taken_off);
 }
 
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,
                                         const claims::ClaimRows& rows, std::uint64_t limit) {
   TRY(std::uint64_t out, taken_off_orders(services, rows));
-  for (const PaymentOrder& one : orders_of(payments, rows)) {
+  TRY(const std::vector<PaymentOrder> orders, current_orders(services.store, rows.id, rows.claim));
+  for (const PaymentOrder& one : orders) {
     if (out >= limit || !one.is_known_unpaid() ||
         hold_for_bill(services, rows, one) != Hold::money_kept) {
       continue;

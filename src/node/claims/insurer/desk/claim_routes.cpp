@@ -15,6 +15,7 @@
 #include "node/claims/insurer/desk/claims_api.h"
 #include "node/claims/insurer/desk/details_api.h"
 #include "node/claims/insurer/desk/missing_facts.h"
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/decision_json.h"
 #include "node/claims/insurer/payments/payment_outbox.h"
 #include "node/claims/insurer/risk/flag_sentences.h"
@@ -271,7 +272,7 @@ Result<v1::ListClaims::Out> list_claims(const ApiCall& call, const v1::ListClaim
   }
   for (const auto& [place, claim] : found) {
     if (out.claims.size() == limit) break;
-    out.claims.push_back(claim_answer(call.services.state(), place.second, claim));
+    out.claims.push_back(claim_answer(call.services, place.second, claim));
     if (out.claims.size() == limit) out.next = place.second;
   }
   std::ranges::sort(out.claims, {}, &v1::Claim::filed_ms);
@@ -331,7 +332,7 @@ void add_claim_details(const Services& services, const contracts::ClaimState& cl
   if (amounts->kept > 0) {
     out.outcome = "overpaid";
   } else if (pays) {
-    out.outcome = claim.unpaid > 0 ? "payable" : "paid";
+    out.outcome = claim.unpaid > 0 || unpaid_word(services, out.claim, claim) ? "payable" : "paid";
   } else if (amounts->granted.value_or(0) > 0) {
     out.outcome = "set_off";
   } else if (out.outcome != "ended") {
@@ -373,23 +374,26 @@ Result<v1::ShowClaimDetails::Out> show_claim_details(const ApiCall& call,
 Result<v1::ShowClaim::Out> show_claim(const ApiCall& call, const v1::OneClaim& in) {
   const ClaimId& id = in.claim;
   TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
-  return claim_answer(call.services.state(), id, claim);
+  return claim_answer(call.services, id, claim);
 }
 
 /// When a claim reached each step, with its last payable decision on the newest bill; 0: not yet.
-v1::ClaimSteps steps_of_claim(const ledger::StateReader& state, const ClaimId& id,
+v1::ClaimSteps steps_of_claim(const Services& services, const ClaimId& id,
                               const contracts::ClaimState& claim) {
+  const ledger::StateReader& state = services.state();
   const auto encounter = contracts::find_encounter(state, claim.encounter);
-  auto decision = contracts::find_decision(state, id, last_payable(state, id, claim));
+  const std::uint16_t number = last_payable(state, id, claim);
+  auto decision = contracts::find_decision(state, id, number);
   if (decision && decision->payload_version != claim.payload.version) decision.reset();
   const auto payout = contracts::find_payout(state, id);
   if (payout && payout->is_outdated) decision.reset();
-  return {.reported_ms = encounter ? encounter->reported_at.value : 0,
-          .opened_ms = claim.phase == ClaimPhase::filed ? 0 : claim.opened_at.value,
-          .decided_ms = decision ? decision->decided_at.value : 0,
-          .countersigned =
-              decision && decision->countersigning == contracts::Countersigning::countersigned,
-          .paid_ms = decision ? decision->paid_at.value : 0};
+  return {
+      .reported_ms = encounter ? encounter->reported_at.value : 0,
+      .opened_ms = claim.phase == ClaimPhase::filed ? 0 : claim.opened_at.value,
+      .decided_ms = decision ? decision->decided_at.value : 0,
+      .countersigned =
+          decision && decision->countersigning == contracts::Countersigning::countersigned,
+      .paid_ms = decision ? or_throw(paid_time(services, id, number, decision->paid_at)).value : 0};
 }
 
 Result<v1::ShowTimeline::Out> claim_timeline(const ApiCall& call, const v1::OneClaim& in) {
@@ -410,7 +414,7 @@ Result<v1::ShowTimeline::Out> claim_timeline(const ApiCall& call, const v1::OneC
                        .institution_name = views[i].institution});
   }
   return v1::ShowTimeline::Out{.claim = id,
-                               .steps = steps_of_claim(call.services.state(), id, claim),
+                               .steps = steps_of_claim(call.services, id, claim),
                                .first_index_here = call.services.chain.first_log_index(log),
                                .entries = std::move(entries)};
 }
@@ -435,8 +439,10 @@ Result<v1::ExplainedClaim> explain_claim(const ApiCall& call, const v1::OneClaim
     }
     has_facts = has_facts || one.decision || one.payment;
   }
-  v1::ExplainedClaim out{
-      .claim = id, .state = claim.phase, .currency = call.services.genesis.currency};
+  v1::ExplainedClaim out{.claim = id,
+                         .state = claim.phase,
+                         .unpaid = unpaid_word(call.services, id, claim),
+                         .currency = call.services.genesis.currency};
   if (const auto note = call.node.adjudication.note_of(id)) {
     out.waits_for = note->reason;
     out.attempts = note->attempts;

@@ -57,6 +57,7 @@ struct ExplainedDecision {
 struct ExplainedClaim {
   ClaimId claim = {};
   contracts::ClaimPhase state = {};
+  std::optional<std::string> unpaid = {};
   std::string currency = {};
   std::optional<std::string> waits_for = {};
   std::optional<std::uint64_t> attempts = {};
@@ -68,6 +69,7 @@ struct ExplainedClaim {
   FIELDS(ExplainedClaim){
       FIELD(claim, "its id"),
       SHAPED_FIELD(state, "ClaimState", "where it stands"),
+      OMITTED_FIELD(unpaid, "as in a Claim"),
       FIELD(currency, kAnyLength, "ISO 4217"),
       OMITTED_FIELD(waits_for, "why the next step is not done yet"),
       OMITTED_FIELD(attempts, "of that step"),

@@ -1,12 +1,10 @@
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <set>
 
-#include "node/claims/insurer/cases/death_warnings.h"
 #include "node/claims/insurer/decisions/held_payments.h"
 #include "node/claims/insurer/duplicates/repeated_repayments.h"
 #include "node/claims/insurer/payments/decision_json.h"
+#include "node/claims/insurer/payments/stored_orders.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/access/record_access.h"
@@ -17,8 +15,8 @@
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/posted_openings.h"
-#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/staff_task.h"
 
 namespace baolian::node {
 
@@ -26,7 +24,7 @@ using api::json;
 
 namespace {
 
-/// As PaymentOutbox::newest(), of a state before `posted`. These orders are all in memory.
+/// As PaymentOutbox::newest(), of the states `ordered`, `refused` and `paid`. These orders are all in memory.
 PaymentOutbox::Page newest_open(const PaymentOutbox& outbox, PaymentState state, TimeMs from,
                                 TimeMs to, std::size_t limit) {
   PaymentOutbox::Page out{outbox.open_orders()};
@@ -50,26 +48,19 @@ Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, TimeMs from, Ti
   const auto claim = contracts::find_claim(call.services.state(), id);
   PaymentOutbox::Page out;
   for (std::uint16_t number = 1; claim && number < claim->next_decision; ++number) {
-    auto order = call.node.payments.find(decision_id(id, number));
-    if (!order && order.error().code == Errc::not_found) continue;
-    if (!order) return order.error();
-    if (from <= order->ordered_at && order->ordered_at < to) out.orders.push_back(*order);
+    TRY(std::vector<PaymentOrder> orders,
+        orders_from(call.services.store, decision_id(id, number)));
+    if (orders.empty()) continue;
+    TRY(orders.back(), call.node.payments.find(orders.back().instruction.decision));
+    std::ranges::copy_if(orders, std::back_inserter(out.orders), [&](const PaymentOrder& one) {
+      return from <= one.ordered_at && one.ordered_at < to;
+    });
   }
   return out;
 }
 
-/// False after a loss, because an order that is rebuilt from the chain has its first amount.
-bool has_lowered_order(const ApiCall& call, const ClaimId& claim, std::uint16_t before) {
-  for (std::uint16_t number = 1; number < before; ++number) {
-    const auto order = call.node.payments.find(decision_id(claim, number));
-    const auto amounts = call.services.openings.amounts(call.services.state(), claim, number);
-    if (order && amounts && order->instruction.amount < amounts->by_bank()) return true;
-  }
-  return false;
-}
-
-/// Money that persons returned in this period, as orders with the time of their decisions. A row is
-/// written before the decision is posted, so the chain may have none, or another one. They are few.
+/// Money that persons repaid in this period, as orders with the times of their entries. They are
+/// few.
 Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs from, TimeMs to) {
   const Services& services = call.services;
   TRY(const ClaimId only, api::id_or(json(call.http.query), "claim", ClaimId()));
@@ -79,22 +70,19 @@ Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs fro
   std::vector<PaymentOrder> out;
   for (const auto& [claim, number] : decisions) {
     if (!only.is_zero() && claim != only) continue;
-    const auto decision = contracts::find_decision(services.state(), claim, number);
-    if (!decision || decision->decided_at < from || decision->decided_at >= to) continue;
-    const auto kept = services.openings.find(decision->decision);
-    if (!kept || !kept->file.settlement) continue;
-    const contracts::SettlementFacts& facts = kept->file.settlement->facts;
-    const std::uint64_t amount = facts.cancels_repayment() ? facts.restored : facts.returned;
-    if (amount == 0) continue;
-    if (kept->file.settlement->reference.empty() && has_lowered_order(call, claim, number))
-      continue;
+    TRY(const auto entry,
+        find_entry_of(services.store, as_subject(claim), decision_id(claim, number)));
+    if (!entry || entry->at < from || entry->at >= to) continue;
+    // A row is written before its decision is posted, so another decision may have that number.
+    TRY(const auto order, stored_order(services.store, entry->id));
+    if (order) continue;
     PaymentOrder& one = out.emplace_back();
-    one.instruction.amount = amount;
+    one.instruction.amount = entry->amount;
     one.instruction.currency = services.genesis.currency;
     one.claim = claim;
     one.number = number;
-    one.ordered_at = decision->decided_at;
-    one.answer.emplace().reference = kept->file.settlement->reference;
+    one.ordered_at = entry->at;
+    one.answer.emplace().reference = entry->reference;
   }
   return out;
 }
@@ -121,6 +109,25 @@ bool may_be_paid_outside(const Services& services, const ClaimId& id) {
   if (!claim) return false;
   const Result<bool> out = has_unbooked_payment(services, claim->policy);
   return out && *out;
+}
+
+/// An order with its id, and with the account that paid it or the reason why it waits.
+Result<json> order_json(const ApiCall& call, const PaymentOrder& order, bool with_amount) {
+  const Hash& id = order.instruction.decision;
+  json out = payment_json(order, with_amount);
+  out["order"] = id.hex();
+  if (!order.is_open()) {
+    TRY(const auto entry, find_entry_of(call.services.store, as_subject(order.claim), id));
+    if (entry) out["account"] = enum_name(entry->credit);
+  }
+  const OrderCheck check = call.node.payments.check(order);
+  if (check.hold == Hold::none) return out;
+  out.update({{"held", enum_name(check.hold)},
+              {"may_be_paid", !order.is_known_unpaid()},
+              {"reason", hold_text(check, order)}});
+  if (!check.task.empty()) out["task"] = check.task;
+  if (may_be_paid_outside(call.services, order.claim)) out["may_be_paid_outside"] = true;
+  return out;
 }
 
 /// With `payees=1`, for an adjuster who enters the orders at the bank. `rows` begins with theirs.
@@ -157,7 +164,7 @@ Result<std::string> list_payments(const ApiCall& call) {
   PaymentOutbox::Page page;
   if (call.http.query.contains("claim")) {
     TRY(page, orders_of_claim(call, TimeMs{from_ms}, to));
-  } else if (state && state != PaymentState::posted) {
+  } else if (state && *state < PaymentState::posted) {
     page = newest_open(call.node.payments, *state, TimeMs{from_ms}, to, limit);
   } else {
     TRY(page, call.node.payments.newest(TimeMs{from_ms}, to, limit));
@@ -180,14 +187,8 @@ Result<std::string> list_payments(const ApiCall& call) {
   }
   json payments = json::array();
   for (const auto& order : orders) {
-    payments.push_back(payment_json(order, with_amounts == 1 && view.shows(order.claim)));
-    if (const Hold hold = check_order(call.services, order).hold; hold != Hold::none) {
-      payments.back().update({{"held", enum_name(hold)},
-                              {"may_be_paid", !order.is_known_unpaid()},
-                              {"reason", hold_text(hold, order)}});
-      if (may_be_paid_outside(call.services, order.claim))
-        payments.back()["may_be_paid_outside"] = true;
-    }
+    TRY(json row, order_json(call, order, with_amounts == 1 && view.shows(order.claim)));
+    payments.push_back(std::move(row));
   }
   TRY(add_payees(call, orders, payments));
   for (const auto& one : returned) {
@@ -209,53 +210,62 @@ Result<std::string> send_payments(const ApiCall& call) {
   return json{{"sent", call.node.payments.send_now()}}.dump();
 }
 
-Result<std::string> resume_payouts(const ApiCall& call) {
-  const LocalStore& store = call.services.store;
-  TRY(const auto pauses, open_pauses(store));
-  TRY(const bool anyway, api::flag_or(call.body, "anyway", false));
-  if (!pauses.empty()) {
-    const auto silent = call.node.death_warnings->recover_lost_warnings();
-    if (!silent && !anyway) return silent.error();
-    if (silent && !silent->empty() && !anyway) {
-      return api::bad_body(fmt::format(
-          "this node may have lost warnings of deaths, and did not get them again from {}. Try "
-          "again when their nodes are connected and have their bills. With --anyway, the pause "
-          "ends without these warnings, and a case holds each bank order that may need one",
-          fmt::join(*silent, ", ")));
-    }
-    const api::StaffAction action{call, "payment resume", ""};
-    TRY(action.log(silent && silent->empty() ? "" : "anyway"));
-    Changes changes;
-    for (const TimeMs at : pauses) changes.put(kEndedPauses, at, Mark());
-    store.commit(std::move(changes));
-    call.node.payments.send_now();
+/// The payment service answers for an order that it has. Staff may have paid one by hand that only
+/// the bank kept from being paid.
+Result<void> record_stated_outcome(const ApiCall& call, const PaymentOrder& order,
+                                   const std::string& reference) {
+  if (order.answer && order.answer->reference == reference) return ok();
+  const Hold hold = call.node.payments.check(order).hold;
+  if (!order.answer && hold == Hold::none) {
+    return api::bad_body("this order is not held, so the node asks the bank itself");
   }
-  return json{{"was_paused", !pauses.empty()}}.dump();
+  const api::StaffAction action{call, "payment outcome", order.claim.hex()};
+  TRY(action.log(reference.empty() ? "unpaid" : reference));
+  const StatedOutcome stated{
+      .reference = reference,
+      .member = call.member.member.id,
+      .may_follow_refusal = hold == Hold::none || hold == Hold::no_bank || hold == Hold::returned,
+      .is_paid_outside = may_be_paid_outside(call.services, order.claim)};
+  return action.step(call.node.payments.record_outcome(order.instruction.decision, stated));
 }
 
-/// Only for a held order: the payment service answers for all others.
 Result<std::string> record_payment_outcome(const ApiCall& call) {
   TRY(const ClaimId claim, api::id_member<ClaimId>(call.body, "claim"));
   TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 1, UINT16_MAX));
   TRY(const bool is_unpaid, api::flag_or(call.body, "unpaid", false));
+  TRY(const bool is_returned, api::flag_or(call.body, "returned", false));
   const std::string reference = api::text_or(call.body, "reference", "");
+  const std::string reason = api::text_or(call.body, "reason", "");
+  if (is_returned && reference.empty()) {
+    return api::bad_body("'returned' needs the 'reference' of the payment that came back");
+  }
   if (is_unpaid == !reference.empty() || reference.size() > PaymentAnswer::kReferenceBytesMax) {
     return api::bad_body(
         "give either the bank's 'reference' of the payment, at most 128 bytes, or 'unpaid'");
   }
+  if (reason.size() > (is_returned ? PaymentAnswer::kReasonBytesMax : 0)) {
+    return api::bad_body("'reason' goes with 'returned', and has at most 256 bytes");
+  }
   const Hash decision = decision_id(claim, static_cast<std::uint16_t>(number));
+  TRY(const std::vector<PaymentOrder> orders, orders_from(call.services.store, decision));
   TRY(const PaymentOrder order, call.node.payments.find(decision));
-  if (!order.answer || order.answer->reference != reference) {
-    if (!order.answer && check_order(call.services, order).hold == Hold::none) {
-      return api::bad_body("this order is not held, so the node asks the bank itself");
-    }
+  const bool has_come_back = std::ranges::any_of(orders, [&](const PaymentOrder& one) {
+    return one.state == PaymentState::returned && one.answer && one.answer->reference == reference;
+  });
+  if (has_come_back && !is_returned) {
+    return fail(Errc::request_conflict, "the transfer with this reference has come back");
+  }
+  if (!is_returned) {
+    TRY(record_stated_outcome(call, order, reference));
+  } else if (!has_come_back) {
     const api::StaffAction action{call, "payment outcome", claim.hex()};
-    TRY(action.log(is_unpaid ? "unpaid" : reference));
-    TRY(action.step(call.node.payments.record_outcome(decision, reference,
-                                                      may_be_paid_outside(call.services, claim))));
+    TRY(action.log("returned " + reference));
+    TRY(action.step(call.node.payments.record_return(
+        decision, {.reference = reference, .member = call.member.member.id}, reason)));
   }
   TRY(const PaymentOrder recorded, call.node.payments.find(decision));
-  return payment_json(recorded, /*with_amount=*/false).dump();
+  TRY(const json out, order_json(call, recorded, /*with_amount=*/false));
+  return out.dump();
 }
 
 }  // namespace
@@ -289,23 +299,18 @@ std::vector<ApiRoute> payment_routes() {
        .answer = "sent:int",
        .handler = send_payments},
       {.method = "POST",
-       .path = "/v1/payments/resume",
-       .summary = "Ends the pause of payouts that follows a restore or a repair.",
-       .roles = {Role::claims_adjuster},
-       .retry = Retry::kept_answer,
-       .members = {{"anyway", Field::flag}},
-       .answer = "was_paused:bool",
-       .handler = resume_payouts},
-      {.method = "POST",
        .path = "/v1/payments/outcome",
-       /// Only for a held order that may have been paid. Give the bank's `reference`, or `unpaid`.
-       .summary = "Records whether the bank has paid an order that is held without an answer.",
+       /// Give the bank's `reference`, or `unpaid`; or `returned` with the payment's `reference`.
+       .summary =
+           "Records whether the bank has paid a waiting order, or that a transfer came back.",
        .roles = {Role::claims_adjuster},
        .retry = Retry::kept_answer,
        .members = {required({"claim"}),
                    required({"decision", Field::count}),
                    {"reference"},
-                   {"unpaid", Field::flag}},
+                   {"unpaid", Field::flag},
+                   {"returned", Field::flag},
+                   {"reason"}},
        .answer = "...Payment",
        .handler = record_payment_outcome},
   };

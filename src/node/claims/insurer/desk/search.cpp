@@ -390,7 +390,7 @@ Result<v1::SearchClaims::Out> answer_search(const ApiCall& call, const v1::Searc
   TRY(const FoundClaims found, search_page(call, in.terms, after));
   v1::SearchClaims::Out out{.next = found.next, .searched_by = found.searched_by};
   for (const auto& [id, claim] : found.claims) {
-    out.claims.push_back(claim_answer(call.services.state(), id, claim));
+    out.claims.push_back(claim_answer(call.services, id, claim));
   }
   if (found.recorded != Height{}) out.access_height = found.recorded;
   return out;

@@ -74,6 +74,7 @@ struct Claim {
   std::uint64_t version = 0;
   std::uint64_t bill_version = 0;
   std::string kind = {};
+  std::optional<std::string> unpaid = {};
   std::optional<Payout> payout = {};
   std::optional<std::uint64_t> decided_version = {};
 
@@ -95,6 +96,8 @@ struct Claim {
       FIELD(version, "the same as `bill_version`"),
       FIELD(bill_version, "the newest one"),
       FIELD(kind, kAnyLength, "of the report"),
+      OMITTED_FIELD(
+          unpaid, "at its insurer: the order was `returned` or `cancelled`, whatever `state` says"),
       INLINE_FIELDS(payout),
       OMITTED_FIELD(decided_version, "of the bill on which the payout was decided"),
   };

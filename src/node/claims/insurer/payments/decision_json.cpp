@@ -2,14 +2,22 @@
 
 #include <nlohmann/json.hpp>
 
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/claim_answers.h"
 
 namespace baolian::node {
 
 using nlohmann::json;
 
-v1::Claim claim_answer(const ledger::StateReader& state, const ClaimId& id,
+std::optional<std::string> unpaid_word(const Services& services, const ClaimId& id,
+                                       const contracts::ClaimState& claim) {
+  const auto state = or_throw(unpaid_after_all(services, id, claim));
+  return state ? std::optional<std::string>(enum_name(*state)) : std::nullopt;
+}
+
+v1::Claim claim_answer(const Services& services, const ClaimId& id,
                        const contracts::ClaimState& claim) {
+  const ledger::StateReader& state = services.state();
   const auto stay = contracts::find_encounter(state, claim.encounter);
   return {.claim = id,
           .state = claim.phase,
@@ -28,7 +36,8 @@ v1::Claim claim_answer(const ledger::StateReader& state, const ClaimId& id,
           .version = claim.payload.version,
           .bill_version = claim.payload.version,
           .kind = std::string(
-              enum_name(stay ? stay->kind : contracts::ReportKind::inpatient_discharge))};
+              enum_name(stay ? stay->kind : contracts::ReportKind::inpatient_discharge)),
+          .unpaid = unpaid_word(services, id, claim)};
 }
 
 v1::Payout payout_answer(const DecisionAmounts& amounts) {
@@ -116,7 +125,11 @@ json payment_json(const PaymentOrder& order, bool with_amount) {
               {"reference", order.answer ? order.answer->reference : std::string()},
               {"ordered_ms", order.ordered_at.value},
               {"next_attempt_ms", order.next_attempt.value}};
-  if (with_amount) out["amount_fen"] = order.instruction.amount;
+  if (!with_amount) return out;
+  // The order that follows a returned one has the amount, so a list counts it once.
+  const bool is_returned = order.state == PaymentState::returned;
+  out["amount_fen"] = is_returned ? 0 : order.instruction.amount;
+  if (is_returned) out["returned_fen"] = order.instruction.amount;
   return out;
 }
 

@@ -16,7 +16,7 @@ struct Payout;
 struct ShownAmounts;
 }  // namespace v1
 
-v1::Claim claim_answer(const ledger::StateReader& state, const ClaimId& id,
+v1::Claim claim_answer(const Services& services, const ClaimId& id,
                        const contracts::ClaimState& claim);
 v1::Payout payout_answer(const DecisionAmounts& amounts);
 v1::Payout payout_answer(const contracts::Decision& decision, PayeeKind payee);
@@ -35,6 +35,10 @@ nlohmann::json decision_json(const contracts::Decision& decision,
 
 /// Adds when the decision was posted and which adjusters signed it. None: the program decided.
 void add_deciders(nlohmann::json& decision, const PostedDecision& posted);
+
+/// `Claim.unpaid`.
+std::optional<std::string> unpaid_word(const Services& services, const ClaimId& id,
+                                       const contracts::ClaimState& claim);
 
 nlohmann::json payment_json(const PaymentOrder& order, bool with_amount);
 

@@ -5,13 +5,11 @@
 #include "attestation/person_number.h"
 #include "contracts/consent/consent.h"
 #include "contracts/policies/operations.h"
-#include "node/claims/years/held_years.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/store/policy_life.h"
-#include "node/runtime/store/reported_deaths.h"
 
 namespace baolian::node {
 namespace {
@@ -86,17 +84,6 @@ Result<bool> is_minor_payee(const Services& services, const PolicyId& policy,
     return false;
   TRY(const std::string named, named_payee(services, policy));
   return named != payee;
-}
-
-Salt death_key(const Services& services, std::string_view person) {
-  return services.keys.keyed_hash("death", as_bytes(person));
-}
-
-Result<bool> is_dead(const Services& services, const std::string& person) {
-  TRY(const auto id, services.store.get(kReportedDeaths, death_key(services, person)));
-  if (!id || id->is_zero()) return id.has_value();  // zeros: no policy had to end
-  if (const auto day = recorded_death(services.state(), *id)) return *day > 0;
-  return end_recorded_at(services, *id) != TimeMs{};
 }
 
 }  // namespace baolian::node

@@ -29,9 +29,4 @@ Result<std::string> payee_of_claim(const Services& services, const contracts::Cl
 Result<bool> is_minor_payee(const Services& services, const PolicyId& policy,
                             const std::string& payee);
 
-/// The key of a normalized number in kReportedDeaths.
-Salt death_key(const Services& services, std::string_view person);
-/// Whether this insurer has ended a policy for the death of the person with this normalized number.
-Result<bool> is_dead(const Services& services, const std::string& person);
-
 }  // namespace baolian::node

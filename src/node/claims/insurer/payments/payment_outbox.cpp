@@ -7,7 +7,10 @@
 #include <utility>
 
 #include "crypto/commitment.h"
+#include "node/claims/insurer/payments/bank_journal.h"
+#include "node/claims/insurer/payments/stored_orders.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/staff_task.h"
 
 namespace baolian::node {
 namespace {
@@ -16,12 +19,24 @@ namespace {
 constexpr std::uint64_t kNotOwedMs = 200;
 /// The same for a held order, which may wait for months.
 constexpr std::uint64_t kHeldMs = 2'000;
+/// Added for each held order, so that the event loop checks at most 100 of them in a second.
+constexpr std::uint64_t kPerHeldOrderMs = 10;
+constexpr std::size_t kChecksAtOnce = 128;
 /// Pauses end on multiples of this, so that one pass serves many orders.
 constexpr std::uint64_t kPaymentPassMs = 500;
-constexpr std::uint32_t kFailingAttempts = 3;
 
-bool is_paid(const PaymentOrder& order) {
-  return order.state == PaymentState::paid || order.state == PaymentState::posted;
+/// The order that follows a transfer that came back. No instruction has its id yet.
+PaymentOrder order_after_return(const PaymentOrder& returned, std::string reason, TimeMs now) {
+  PaymentOrder out;
+  out.instruction = returned.instruction;
+  out.instruction.decision = next_order_id(returned);
+  out.claim = returned.claim;
+  out.number = returned.number;
+  out.ordered_at = now;
+  out.last_reason = std::move(reason);
+  out.answer = PaymentAnswer{PaymentOutcome::refused, "", "", now};
+  out.earlier_returns = returned.earlier_returns + 1;
+  return out;
 }
 
 }  // namespace
@@ -34,17 +49,22 @@ Result<std::unique_ptr<PaymentOutbox>> PaymentOutbox::open(const LocalStore& sto
                                                            PaymentService& service, Clock clock,
                                                            const Config& config) {
   std::unique_ptr<PaymentOutbox> out(new PaymentOutbox(store, service, std::move(clock), config));
-  TRY(auto rows, store.scan(kOpenPayments, std::nullopt, LocalStore::kAllRows));
+  TRY(const auto rows, store.scan(kOpenPayments, std::nullopt, LocalStore::kAllRows));
   Changes finished;
-  for (auto& [decision, order] : rows) {
-    const bool is_rebuilt = !is_paid(order) && store.has(kRebuiltPayments, decision);
+  for (const auto& [decision, order] : rows) {
+    const bool is_rebuilt = order.is_open() && store.has(kRebuiltPayments, decision);
     if (is_rebuilt || store.has(kPostedPayments, decision)) {
       finished.erase(kOpenPayments, decision);
       continue;
     }
-    if (is_paid(order)) out->unannounced_.push_back(decision);
-    if (!is_paid(order)) out->due_[decision] = TimeMs{};
-    out->open_.emplace(decision, std::move(order));
+    out->open_.emplace(decision, order);
+    if (order.is_open()) {
+      out->due_[decision] = TimeMs{};
+    } else if (order.earlier_returns == 0) {
+      out->unannounced_.push_back(decision);
+    } else {
+      out->close(decision, finished);  // book_old_payments() has found its payment
+    }
   }
   store.commit_later(std::move(finished));
   return out;
@@ -124,18 +144,13 @@ void PaymentOutbox::take_answers(TimeMs now) {
   }
   const std::lock_guard lock(mutex_);
   Changes changes;
-  for (const auto& answered : answers) {
-    if (const PaymentOrder* order = take(answered, now)) {
-      changes.put(kOpenPayments, answered.decision, *order);
-    }
-  }
+  for (const auto& answered : answers) take(answered, now, changes);
   if (changes.size() > 0) store_.commit(std::move(changes));
 }
 
-/// Returns the order if the answer changed it.
-const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
+void PaymentOutbox::take(const Answered& answered, TimeMs now, Changes& changes) {
   const auto found = open_.find(answered.decision);
-  if (found == open_.end()) return nullptr;  // already posted
+  if (found == open_.end()) return;  // already posted
   const std::string decision = answered.decision.hex();
   const PaymentAnswer& answer = answered.answer;
   const bool is_payment = answer.outcome == PaymentOutcome::paid;
@@ -143,36 +158,61 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
   if (is_payment && !is_text_within(answer.reference, PaymentAnswer::kReferenceBytesMax)) {
     spdlog::error("payment of decision {}: the service gave no usable reference; asked again",
                   decision);
-    return nullptr;
+    return;
   }
   PaymentOrder& next = found->second;
-  if (is_paid(next)) {  // a late answer to an earlier instruction
+  if (!next.is_open()) {  // a late answer to an earlier instruction
     if (is_payment && answer.reference != next.answer->reference) {
       spdlog::error("payment of decision {}: the service gave two references; have it checked",
                     decision);
     }
-    return nullptr;
+    return;
   }
-  if (!is_payment && answered.recalled_at.value_or(next.attempts) != next.attempts) return nullptr;
+  if (!is_payment && answered.recalled_at.value_or(next.attempts) != next.attempts) return;
   if (is_payment) {
-    held_.erase(answered.decision);
-    due_.erase(answered.decision);
     next.state = PaymentState::paid;
-    next.answer = PaymentAnswer{PaymentOutcome::paid, answer.reference, "", answer.at};
-    next.reference_salt = crypto::new_salt();
-    unannounced_.push_back(answered.decision);
-  } else {
-    next.state = PaymentState::refused;
-    const bool is_usable =
-        answer.reason.size() <= PaymentAnswer::kReasonBytesMax && is_utf8(answer.reason);
-    next.last_reason = is_usable ? answer.reason : "refused";
-    next.answer = PaymentAnswer{PaymentOutcome::refused, "", "", answer.at};
-    next.next_attempt = now + config_.backoff.pause_ms(next.attempts);
-    due_[answered.decision] = next.next_attempt;
-    spdlog::warn("payment of decision {}: refused at attempt {}; asked again", decision,
-                 next.attempts);
+    next.answer = PaymentAnswer{PaymentOutcome::paid, answer.reference,
+                                answered.stated_by ? answer.reason : "", answer.at};
+    const JournalAccount from = answered.stated_by ? JournalAccount::bank : service_.account();
+    book(store_, payment_entry(next, from, now, answered.stated_by.value_or(MemberId{})), changes);
+    return close(answered.decision, changes);
   }
-  return &next;
+  next.state = PaymentState::refused;
+  const bool is_usable =
+      answer.reason.size() <= PaymentAnswer::kReasonBytesMax && is_utf8(answer.reason);
+  next.last_reason = is_usable ? answer.reason : "refused";
+  next.answer = PaymentAnswer{PaymentOutcome::refused, "", "", answer.at};
+  next.next_attempt = now + config_.backoff.pause_ms(next.attempts);
+  due_[answered.decision] = next.next_attempt;
+  spdlog::warn("payment of decision {}: refused at attempt {}; asked again", decision,
+               next.attempts);
+  changes.put(kOpenPayments, answered.decision, next);
+}
+
+/// For an order that has just been paid or cancelled. After a return, the chain needs no claims.pay.
+void PaymentOutbox::close(const Hash& id, Changes& changes) {
+  PaymentOrder& order = open_.at(id);
+  ASSERT((order.state == PaymentState::cancelled) == (order.instruction.amount == 0));
+  held_.erase(id);
+  due_.erase(id);
+  never_sent_.erase(id);
+  if (order.earlier_returns == 0) {
+    order.reference_salt = crypto::new_salt();
+    unannounced_.push_back(id);
+    return changes.put(kOpenPayments, id, order);
+  }
+  if (order.state == PaymentState::paid) order.state = PaymentState::posted;
+  changes.put(kPostedPayments, id, order);
+  changes.erase(kOpenPayments, id);
+  open_.erase(id);
+}
+
+OrderCheck PaymentOutbox::check(const PaymentOrder& order) const {
+  if (!order.is_open()) return {};
+  OrderCheck out = config_.check ? config_.check(order) : OrderCheck{};
+  const std::string& payee = out.payee.empty() ? order.instruction.payee : out.payee;
+  if (out.hold == Hold::none && !service_.serves(payee)) out.hold = Hold::no_bank;
+  return out;
 }
 
 void PaymentOutbox::send_due(TimeMs now) {
@@ -183,9 +223,11 @@ void PaymentOutbox::send_due(TimeMs now) {
     const bool is_clock_set_back = now + kPaymentPassMs < std::exchange(last_pass_, now);
     for (auto& [decision, due] : due_) {
       if (is_clock_set_back) due = TimeMs{};
-      if (due > now || round.instructions.size() >= config_.sends_at_once) continue;
+      const bool is_full =
+          round.instructions.size() >= config_.sends_at_once || round.held >= kChecksAtOnce;
+      if (due > now || is_full) continue;
       PaymentOrder& unpaid = open_.at(decision);
-      ASSERT(!is_paid(unpaid));
+      ASSERT(unpaid.is_open());
       due = attempt(unpaid, now, round);
     }
     Changes changes;
@@ -210,10 +252,14 @@ TimeMs PaymentOutbox::attempt(PaymentOrder& order, TimeMs now, Round& round) {
   if (!Backoff::is_due(order.next_attempt.value, now.value, longest)) return order.next_attempt;
   held_.erase(decision);
   if (config_.is_owed && !config_.is_owed(order)) return now + kNotOwedMs;
-  OrderCheck check = config_.check ? config_.check(order) : OrderCheck{};
-  if (check.hold != Hold::none) return hold(order, now, round);
+  OrderCheck found = check(order);
+  if (found.hold != Hold::none) {
+    ++round.held;
+    held_[decision] = found.hold;
+    return hold(order, now, round);
+  }
   never_sent_.erase(decision);
-  if (!check.payee.empty()) order.instruction.payee = std::move(check.payee);
+  if (!found.payee.empty()) order.instruction.payee = std::move(found.payee);
   if (order.attempts < std::numeric_limits<std::uint32_t>::max()) ++order.attempts;
   order.next_attempt = now + pause_without_answer_ms(order.attempts);
   round.instructions.push_back(order.instruction);
@@ -226,12 +272,13 @@ TimeMs PaymentOutbox::attempt(PaymentOrder& order, TimeMs now, Round& round) {
 /// but it would also pay.
 TimeMs PaymentOutbox::hold(PaymentOrder& order, TimeMs now, Round& round) {
   const Hash& decision = order.instruction.decision;
-  held_.insert(decision);
   if (never_sent_.erase(decision) > 0) {
     order.answer = PaymentAnswer{PaymentOutcome::refused, "", "", now};
     round.changed.push_back(decision);
   }
-  if (order.is_known_unpaid()) return now + kHeldMs;
+  if (order.is_known_unpaid() || !service_.serves(order.instruction.payee)) {
+    return now + std::max(kHeldMs, kPerHeldOrderMs * held_.size());
+  }
   round.recalls.emplace_back(decision, order.attempts);
   order.next_attempt = now + pause_without_answer_ms(order.attempts);
   return order.next_attempt;
@@ -256,7 +303,7 @@ std::size_t PaymentOutbox::send_now() {
   std::size_t count = 0;
   std::unique_lock lock(mutex_);
   for (auto& [decision, order] : open_) {
-    if (is_paid(order)) continue;
+    if (!order.is_open()) continue;
     order.next_attempt = TimeMs{};
     due_[decision] = TimeMs{};
     if (!held_.contains(decision)) ++count;
@@ -269,7 +316,7 @@ std::size_t PaymentOutbox::send_now() {
 Result<void> PaymentOutbox::lower(const Hash& decision, std::uint64_t part) {
   std::unique_lock lock(mutex_);
   const auto found = open_.find(decision);
-  if (found == open_.end() || !found->second.is_known_unpaid() ||
+  if (found == open_.end() || !found->second.is_open() || !found->second.is_known_unpaid() ||
       found->second.instruction.amount < part) {
     return fail(Errc::busy, "the order was sent again a moment ago; see 'baolian payment list'");
   }
@@ -278,57 +325,105 @@ Result<void> PaymentOutbox::lower(const Hash& decision, std::uint64_t part) {
   order.instruction.amount -= part;
   order.next_attempt = TimeMs{};
   due_[decision] = TimeMs{};
-  if (order.instruction.amount == 0) {
-    due_.erase(decision);
-    order.state = PaymentState::paid;
-    order.answer = PaymentAnswer{PaymentOutcome::paid, "cancelled", "", clock_()};
-    order.reference_salt = crypto::new_salt();
-    unannounced_.push_back(decision);
+  Changes changes;
+  if (order.instruction.amount > 0) {
+    changes.put(kOpenPayments, decision, order);
+  } else {
+    order.state = PaymentState::cancelled;
+    order.answer->reference = "cancelled";  // claims.pay commits to a reference
+    close(decision, changes);
   }
-  store_.put(kOpenPayments, decision, order);
+  store_.commit(std::move(changes));
   lock.unlock();
   config_.on_answer();
   return ok();
 }
 
 bool PaymentOutbox::readdress(const Hash& decision, const std::string& payee) {
+  const auto current = find(decision);
+  if (!current) return false;
+  const Hash& id = current->instruction.decision;
   std::unique_lock lock(mutex_);
-  const auto found = open_.find(decision);
-  if (found == open_.end() || !found->second.is_known_unpaid() ||
+  const auto found = open_.find(id);
+  if (found == open_.end() || !found->second.is_open() || !found->second.is_known_unpaid() ||
       found->second.instruction.payee == payee) {
     return false;
   }
   found->second.instruction.payee = payee;
   found->second.next_attempt = TimeMs{};
-  store_.put(kOpenPayments, decision, found->second);
-  due_[decision] = TimeMs{};
+  store_.put(kOpenPayments, id, found->second);
+  due_[id] = TimeMs{};
   lock.unlock();
   config_.on_answer();
   return true;
 }
 
-Result<void> PaymentOutbox::record_outcome(const Hash& decision, const std::string& reference,
-                                           bool is_paid_outside) {
+Result<void> PaymentOutbox::record_outcome(const Hash& id, const StatedOutcome& stated) {
+  const bool is_paid = !stated.reference.empty();
+  if (is_paid && !is_text_within(stated.reference, PaymentAnswer::kReferenceBytesMax)) {
+    return fail(Errc::bad_argument, "a reference has 1 to 128 bytes of UTF-8");
+  }
   std::unique_lock lock(mutex_);
-  const auto found = open_.find(decision);
+  const auto found = open_.find(id);
   if (found == open_.end()) return fail(Errc::not_found, "this decision has no open order here");
-  const std::optional<PaymentAnswer>& known = found->second.answer;
-  if (known && known->reference == reference) return ok();
-  if (known && !(is_paid_outside && found->second.is_known_unpaid())) {
+  const PaymentOrder& order = found->second;
+  if (order.answer && order.answer->reference == stated.reference) return ok();
+  const bool is_paid_outside = stated.is_paid_outside && order.is_known_unpaid();
+  if (!order.is_open() || (order.answer && !stated.may_follow_refusal && !is_paid_outside)) {
     return fail(Errc::request_conflict,
                 "this order has another outcome already; see 'baolian payment list'");
   }
-  if (service_.is_busy_with(decision)) {
+  if (service_.is_busy_with(id)) {
     return fail(Errc::busy, "the payment program still works on this order; try again later");
   }
   const TimeMs now = clock_();
-  const bool was_unpaid = found->second.is_known_unpaid();
-  const PaymentOutcome outcome = reference.empty() ? PaymentOutcome::refused : PaymentOutcome::paid;
-  const PaymentOrder* const order =
-      take({decision, {outcome, reference, "not paid, as an adjuster has recorded", now}}, now);
-  if (order == nullptr) return fail(Errc::bad_argument, "a reference has 1 to 128 bytes of UTF-8");
-  if (auto& answer = found->second.answer; answer && was_unpaid) answer->reason = kPaidOutside;
-  store_.put(kOpenPayments, decision, *order);
+  PaymentAnswer answer{PaymentOutcome::refused, "", "not paid, as an adjuster has recorded", now};
+  if (is_paid)
+    answer = {PaymentOutcome::paid, stated.reference, is_paid_outside ? kPaidOutside : "", now};
+  Changes changes;
+  take({.decision = id, .answer = answer, .stated_by = stated.member}, now, changes);
+  store_.commit(std::move(changes));
+  lock.unlock();
+  config_.on_answer();
+  return ok();
+}
+
+Result<void> PaymentOutbox::record_return(const Hash& decision, const StatedOutcome& stated,
+                                          std::string reason) {
+  std::unique_lock lock(mutex_);
+  TRY(std::vector<PaymentOrder> orders, orders_from(store_, decision));
+  if (orders.empty()) return fail(Errc::not_found, "no payment of this decision was ordered here");
+  PaymentOrder order = std::move(orders.back());
+  orders.pop_back();
+  const auto has_reference = [&](const PaymentOrder& one) {
+    return one.answer && one.answer->reference == stated.reference;
+  };
+  if (std::ranges::any_of(orders, has_reference)) return ok();
+  // A rebuilt order has no reference to compare.
+  if (order.is_open() || order.state == PaymentState::cancelled ||
+      (order.answer && !has_reference(order))) {
+    return fail(Errc::request_conflict,
+                "this decision has no payment with this reference; see 'baolian payment list'");
+  }
+  const Hash id = order.instruction.decision;
+  TRY(const auto payment, find_entry_of(store_, as_subject(order.claim), id));
+  if (!payment || order.state != PaymentState::posted) {
+    return fail(Errc::busy, "this payment is not posted yet; try again later");
+  }
+  const TimeMs now = clock_();
+  Changes changes;
+  book(store_, reversing(*payment, now, stated.member), changes);
+  if (!order.answer) {
+    order.answer = PaymentAnswer{PaymentOutcome::paid, stated.reference, "", payment->at};
+    changes.put(kPostedPayments, id, order);
+  }
+  PaymentOrder next = order_after_return(order, std::move(reason), now);
+  const Hash next_id = next.instruction.decision;
+  changes.put(kOpenPayments, next_id, next);
+  changes.put(kPaymentsByTime, {newest_first(now), next_id}, Mark());
+  store_.commit(std::move(changes));
+  open_.emplace(next_id, std::move(next));
+  due_[next_id] = TimeMs{};
   lock.unlock();
   config_.on_answer();
   return ok();
@@ -341,11 +436,11 @@ Result<void> PaymentOutbox::posted(const Hash& decision) {
   if (found == open_.end()) {
     return fail(Errc::not_found, "no payment of this decision was ordered here");
   }
-  if (found->second.state != PaymentState::paid) {
+  if (found->second.is_open()) {
     return fail(Errc::bad_argument, "this payment is not paid yet, so it cannot be posted");
   }
   PaymentOrder done = found->second;
-  done.state = PaymentState::posted;
+  if (done.state == PaymentState::paid) done.state = PaymentState::posted;
   Changes changes;
   changes.put(kPostedPayments, decision, done);
   changes.erase(kOpenPayments, decision);
@@ -354,12 +449,14 @@ Result<void> PaymentOutbox::posted(const Hash& decision) {
   return ok();
 }
 
-std::optional<PaymentState> PaymentOutbox::state_of(const Hash& decision) const {
+claims::PaymentFact PaymentOutbox::fact_of(const Hash& decision) const {
   const std::lock_guard lock(mutex_);
-  if (const auto found = open_.find(decision); found != open_.end()) return found->second.state;
+  if (const auto found = open_.find(decision); found != open_.end()) {
+    return found->second.is_open() ? claims::PaymentFact::ordered : claims::PaymentFact::paid;
+  }
   const bool is_posted =
       store_.has(kPostedPayments, decision) || store_.has(kRebuiltPayments, decision);
-  return is_posted ? std::optional(PaymentState::posted) : std::nullopt;
+  return is_posted ? claims::PaymentFact::finished : claims::PaymentFact::none;
 }
 
 void PaymentOutbox::rebuild(PaymentOrder order) {
@@ -370,25 +467,53 @@ void PaymentOutbox::rebuild(PaymentOrder order) {
   changes.put(kRebuiltPayments, decision, order);
   changes.put(kPaymentsByTime, {newest_first(order.ordered_at), decision}, Mark());
   changes.erase(kOpenPayments, decision);
-  const std::lock_guard lock(mutex_);
+  std::unique_lock lock(mutex_);
   store_.commit_later(std::move(changes));
   open_.erase(decision);
   due_.erase(decision);
   never_sent_.erase(decision);
   held_.erase(decision);
+  lock.unlock();
+  config_.on_rebuilt(decision);
+}
+
+/// The row of an open order lacks the attempts that got no answer.
+Result<PaymentOrder> PaymentOutbox::with_attempts(
+    Result<std::optional<PaymentOrder>> stored) const {
+  TRY(std::optional<PaymentOrder> order, std::move(stored));
+  if (!order) return fail(Errc::not_found, "no payment of this decision was ordered here");
+  const std::lock_guard lock(mutex_);
+  const auto found = open_.find(order->instruction.decision);
+  return found != open_.end() ? found->second : *std::move(order);
 }
 
 Result<PaymentOrder> PaymentOutbox::find(const Hash& decision) const {
-  {
-    const std::lock_guard lock(mutex_);
-    if (const auto found = open_.find(decision); found != open_.end()) return found->second;
+  return with_attempts(current_order(store_, decision));
+}
+
+Hold PaymentOutbox::hold_of(const Hash& id) const {
+  const auto found = held_.find(id);
+  return found != held_.end() ? found->second : Hold::none;
+}
+
+std::vector<Hash> PaymentOutbox::open_ids(OrderFilter filter, const std::optional<Hash>& after,
+                                          std::size_t limit) const {
+  const std::lock_guard lock(mutex_);
+  std::vector<Hash> out;
+  for (auto one = after ? open_.upper_bound(*after) : open_.begin();
+       one != open_.end() && out.size() < limit; ++one) {
+    if (one->second.is_open() && filter(one->second, hold_of(one->first)))
+      out.push_back(one->first);
   }
-  TRY(std::optional<PaymentOrder> posted, store_.get(kPostedPayments, decision));
-  if (!posted) {
-    TRY(posted, store_.get(kRebuiltPayments, decision));
-  }
-  if (!posted) return fail(Errc::not_found, "no payment of this decision was ordered here");
-  return *std::move(posted);
+  return out;
+}
+
+std::optional<PaymentOrder> PaymentOutbox::open_order(const Hash& id, OrderFilter filter) const {
+  const std::lock_guard lock(mutex_);
+  const auto found = open_.find(id);
+  if (found == open_.end() || !found->second.is_open() || !filter(found->second, hold_of(id)))
+    return std::nullopt;
+  return found->second;
 }
 
 std::vector<PaymentOrder> PaymentOutbox::open_orders() const {
@@ -416,7 +541,7 @@ Result<PaymentOutbox::Page> PaymentOutbox::newest(TimeMs from, TimeMs to, std::s
         break;
       }
       if (at >= to) continue;
-      TRY(PaymentOrder order, find(key.second));
+      TRY(PaymentOrder order, with_attempts(stored_order(store_, key.second)));
       // An order that was made again after a loss has the time of each.
       if (order.ordered_at == at) out.orders.push_back(std::move(order));
     }

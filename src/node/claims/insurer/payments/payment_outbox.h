@@ -3,6 +3,9 @@
 ///
 /// The payment service pays an order only once, because the decision's id is its idempotency key.
 /// No order is lost, because it stays open until claims.pay is certified.
+///
+///   ordered <-> refused -> paid -> posted -> returned, and a new order follows
+///                       -> cancelled
 #pragma once
 
 #include <array>
@@ -17,6 +20,7 @@
 #include <string>
 #include <vector>
 
+#include "claims/next_steps.h"
 #include "core/codec.h"
 #include "core/ids.h"
 #include "core/result.h"
@@ -36,15 +40,18 @@ enum class Hold : std::uint8_t {
   payee_dead,
   payee_changed,   ///< and the order may have been paid to the earlier one
   unreadable,      ///< this node lacks what it needs for the check
-  paused,          ///< the node has lost rows that may name another payee
+  paused,          ///< the node is recovering, and may lack a payee
   overpayment,     ///< an open case says that the claim pays too much
-  possible_death,  ///< the claim has an open case of this name
+  possible_death,  ///< a task says so, or the register of deaths is not checked
   payee_minor,
+  task,      ///< of another kind
+  returned,  ///< the transfer before it came back, and no adjuster has answered
+  no_bank,   ///< the service cannot pay this payee
 };
 constexpr auto enum_names(Hold) {
-  return std::to_array<std::string_view>({"none", "bill_corrected", "money_kept", "payee_dead",
-                                          "payee_changed", "unreadable", "paused", "overpayment",
-                                          "possible_death", "payee_minor"});
+  return std::to_array<std::string_view>(
+      {"none", "bill_corrected", "money_kept", "payee_dead", "payee_changed", "unreadable",
+       "paused", "overpayment", "possible_death", "payee_minor", "task", "returned", "no_bank"});
 }
 
 /// PaymentAnswer::reason of an unpaid order that the insurer then paid in another way.
@@ -54,11 +61,20 @@ inline constexpr const char* kPaidOutside = "paid outside the network";
 struct OrderCheck {
   Hold hold = Hold::none;
   std::string payee{};  ///< another one, who gets an order that is known to be unpaid; or empty
+  std::string task{};   ///< id of a task that holds the claim's orders; or empty
+};
+
+/// What an adjuster has learned from the bank.
+struct StatedOutcome {
+  std::string reference{};  ///< of the payment; empty if nothing was paid
+  MemberId member{};
+  bool may_follow_refusal = false;  ///< staff may have paid an order that is known to be unpaid
+  bool is_paid_outside = false;     ///< see kPaidOutside
 };
 
 /// Invariants:  (1) an order is durable before its first instruction is sent  (2) reference and
 ///              salt of a payment are durable before on_paid is called  (3) the first reference is
-///              final.
+///              final  (4) a payment and a return are committed with their entries of the journal.
 /// Threads:     work() on one thread, which calls the service and on_paid without holding a lock;
 ///              the rest on any. The service may answer on any thread, even after this object's
 ///              end.
@@ -78,9 +94,15 @@ class PaymentOutbox {
     std::function<OrderCheck(const PaymentOrder&)> check = nullptr;
     /// Told by work() when the number of held orders has changed.
     std::function<void(std::size_t)> on_held = [](std::size_t) {};
+    /// Told the id after rebuild().
+    std::function<void(const Hash&)> on_rebuilt = [](const Hash&) {};
   };
   using OnPaid = std::function<void(const PaymentOrder&)>;
   using Clock = std::function<TimeMs()>;
+  /// Gets the hold that the order's last check found. It must not call this object.
+  using OrderFilter = bool (*)(const PaymentOrder&, Hold);
+  /// From this attempt on, an order that is not paid is a problem for staff.
+  static constexpr std::uint32_t kFailingAttempts = 3;
 
   /// `store` and `service` outlive this object. The first work() reports orders that were paid and
   /// not posted. Returns: the errors of LocalStore::scan().
@@ -94,41 +116,52 @@ class PaymentOutbox {
   /// `may_repeat`: this node may have sent the order before, and lost it with its data.
   Result<void> order(const PaymentOrder& order, bool may_repeat = false);
 
-  /// Processes answers, passes orders that were paid to `on_paid`, and sends those that are due.
+  /// Processes answers, passes paid and cancelled orders to `on_paid`, and sends those that are due.
   /// One pass of the controller `payments`, so that many orders share a commit.
   Next work(TimeMs now, const OnPaid& on_paid);
+
+  /// What the next attempt would find.
+  OrderCheck check(const PaymentOrder& order) const;
 
   /// Ends the pause of all orders that are not paid. Returns how many of them are not held.
   std::size_t send_now();
 
-  /// Takes `part` off an order. With nothing left, the order counts as paid and is not sent.
+  /// Takes `part` off an order. With nothing left, it is cancelled.
   /// Returns: Errc::busy unless the order is known to be unpaid and has that much.
   Result<void> lower(const Hash& decision, std::uint64_t part);
 
   /// Sends an order to another payee. Returns false unless it is known to be unpaid.
   bool readdress(const Hash& decision, const std::string& payee);
 
-  /// Records what the bank says about an order without an answer. `reference`: of the payment;
-  /// empty if nothing was paid. Returns: Errc::busy while the service has the order;
-  /// Errc::request_conflict if another outcome is known; Errc::not_found.
-  Result<void> record_outcome(const Hash& decision, const std::string& reference,
-                              bool is_paid_outside = false);
+  /// Records what the bank says about an order without an answer. Returns: Errc::busy while the
+  /// service has the order; Errc::request_conflict if another outcome is known; Errc::not_found.
+  Result<void> record_outcome(const Hash& id, const StatedOutcome& stated);
+
+  /// Reverses the decision's payment with this reference, and makes the order that follows it. A
+  /// repetition changes nothing. Returns: Errc::request_conflict if there is no such payment;
+  /// Errc::busy until it is posted; Errc::not_found.
+  Result<void> record_return(const Hash& decision, const StatedOutcome& stated, std::string reason);
 
   /// Marks an order as posted, so that it is not reported again. Does nothing if it already is.
-  /// Returns: Errc::not_found; Errc::bad_argument if it is not paid.
+  /// Returns: Errc::not_found; Errc::bad_argument if it is open.
   Result<void> posted(const Hash& decision);
 
-  /// nullopt: the decision has no order here. One that was rebuilt is posted.
-  std::optional<PaymentState> state_of(const Hash& decision) const;
+  /// How far the decision's first order is on its way to the chain.
+  claims::PaymentFact fact_of(const Hash& decision) const;
   /// Stores as posted what the chain shows as paid, so that lists stay complete after a loss. Ends
   /// an open order of the decision.
   void rebuild(PaymentOrder order);
 
-  /// The order of a decision, posted or not. Returns: Errc::not_found; the errors of
+  /// The current order of a decision, posted or not. Returns: Errc::not_found; the errors of
   /// LocalStore::get().
   Result<PaymentOrder> find(const Hash& decision) const;
   /// Orders that are not posted, ascending by decision.
   std::vector<PaymentOrder> open_orders() const;
+  /// Of the orders that are neither paid nor cancelled, those that pass the filter, ascending.
+  std::vector<Hash> open_ids(OrderFilter filter, const std::optional<Hash>& after,
+                             std::size_t limit) const;
+  /// One of those.
+  std::optional<PaymentOrder> open_order(const Hash& id, OrderFilter filter) const;
 
   struct Page {
     std::vector<PaymentOrder> orders;  ///< the oldest first
@@ -144,12 +177,14 @@ class PaymentOutbox {
     PaymentAnswer answer;
     /// Of a recall: the order's attempts then. Its refusal says nothing about later ones.
     std::optional<std::uint32_t> recalled_at{};
+    std::optional<MemberId> stated_by{};  ///< none: the service has answered
   };
   /// What one call of work() has to do.
   struct Round {
     std::vector<PaymentInstruction> instructions;
     std::vector<std::pair<Hash, std::uint32_t>> recalls;  ///< with the attempts so far
     std::vector<Hash> changed;
+    std::size_t held = 0;
   };
   /// Shared with the callbacks given to the service, which may outlive this object.
   struct Inbox {
@@ -160,7 +195,10 @@ class PaymentOutbox {
   PaymentOutbox(const LocalStore& store, PaymentService& service, Clock clock,
                 const Config& config);
   void take_answers(TimeMs now);
-  const PaymentOrder* take(const Answered& answered, TimeMs now);
+  void take(const Answered& answered, TimeMs now, Changes& changes);
+  void close(const Hash& id, Changes& changes);
+  Result<PaymentOrder> with_attempts(Result<std::optional<PaymentOrder>> stored) const;
+  Hold hold_of(const Hash& id) const;
   void send_due(TimeMs now);
   Next next_pass(TimeMs now);
   TimeMs attempt(PaymentOrder& order, TimeMs now, Round& round);
@@ -177,9 +215,9 @@ class PaymentOutbox {
   mutable std::mutex mutex_;
   std::map<Hash, PaymentOrder> open_;  ///< not posted
   std::map<Hash, TimeMs> due_;         ///< the next check of those that are not paid
-  std::deque<Hash> unannounced_;       ///< paid; on_paid not called since the start
+  std::deque<Hash> unannounced_;       ///< closed; on_paid not called since the start
   std::set<Hash> never_sent_;  ///< made since the start; `attempts` of others may be too low
-  std::set<Hash> held_;        ///< at their last check
+  std::map<Hash, Hold> held_;  ///< at their last check
   std::size_t told_held_ = 0;  ///< work() only
   TimeMs last_pass_;           ///< work() only
 };

@@ -7,6 +7,7 @@
 
 #include "core/file.h"
 #include "crypto/random.h"
+#include "formats/fhir/person_number.h"
 #include "ledger/json.h"
 #include "node/runtime/tables/plain_file_tables.h"
 #include "node/runtime/upgrade/plain_files.h"
@@ -16,6 +17,7 @@ namespace {
 
 constexpr std::string_view kRefuseFile = "/refuse";
 constexpr std::string_view kDelayFile = "/delay_ms";
+constexpr std::string_view kReferenceStart = "EP-";
 constexpr std::uint64_t kDelayMsMax = 86'400'000;
 constexpr ledger::JsonBounds kFileBounds{.bytes_max = 16 * 1024, .depth_max = 4, .values_max = 64};
 using ReferenceBytes = FixedBytes<struct ReferenceTag, 8>;
@@ -63,6 +65,11 @@ Result<void> check_instruction(const PaymentInstruction& instruction) {
   return ok();
 }
 
+bool is_embedded_reference(std::string_view reference) {
+  return reference.starts_with(kReferenceStart) &&
+         ReferenceBytes::from_hex_text(reference.substr(kReferenceStart.size()));
+}
+
 EmbeddedPaymentService::EmbeddedPaymentService(Reconciler& reconciler, const LocalStore& store,
                                                std::string directory, std::function<TimeMs()> clock)
     : store_(store),
@@ -97,6 +104,10 @@ void EmbeddedPaymentService::recall(const Hash& decision, const Done& done) {
     requests_.push_back({{decision, PayeeKind::person, "", 0, ""}, done, /*is_recall=*/true});
   }
   task_.wake();
+}
+
+bool EmbeddedPaymentService::serves(std::string_view payee) const {
+  return fhir::is_test_person(payee);
 }
 
 std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decision) const {
@@ -156,7 +167,10 @@ Result<PaymentAnswer> EmbeddedPaymentService::pay(const PaymentInstruction& inst
     return refusal(std::string(trimmed(as_text(*reason))));
   }
   const EmbeddedPayment payment{
-      {}, instruction, "EP-" + crypto::random_id<ReferenceBytes>().hex(), clock_()};
+      {},
+      instruction,
+      std::string(kReferenceStart) + crypto::random_id<ReferenceBytes>().hex(),
+      clock_()};
   store_.put(kEmbeddedPayments, instruction.decision,
              ledger::json_text(ledger::to_json_form(payment)));
   return answer_of(payment);

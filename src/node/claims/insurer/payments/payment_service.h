@@ -2,7 +2,7 @@
 /// one. The durable outbox (payment_outbox.h) needs its interface to be asynchronous and
 /// idempotent.
 ///
-/// The embedded service has its own controller, queue and table. Refusals, late answers and
+/// The embedded service moves no money, so it pays only test persons. It has its own controller, queue and table. Refusals, late answers and
 /// crashes therefore occur between it and the outbox as with an external service.
 #pragma once
 
@@ -18,6 +18,7 @@
 #include "core/codec.h"
 #include "core/ids.h"
 #include "core/result.h"
+#include "node/claims/common/journal.h"
 #include "node/runtime/scheduling/controller.h"
 #include "node/runtime/store/payment_order.h"
 
@@ -50,7 +51,15 @@ class PaymentService {
 
   /// Whether an instruction for this decision waits or is being carried out.
   virtual bool is_busy_with(const Hash& /*decision*/) const { return false; }
+
+  /// Whether it can pay this payee at all, and can tell what came of such an order.
+  virtual bool serves(std::string_view /*payee*/) const { return true; }
+  /// From which its payments are booked.
+  virtual JournalAccount account() const { return JournalAccount::bank; }
 };
+
+/// Whether the reference has the form that the embedded service gives.
+bool is_embedded_reference(std::string_view reference);
 
 /// One payment of the embedded service. It was made if and only if kEmbeddedPayments has a row for
 /// it, which is the JSON form of this type (ledger/json.h).
@@ -95,6 +104,10 @@ class EmbeddedPaymentService final : public PaymentService {
 
   void instruct(const PaymentInstruction& instruction, Done done) override;
   void recall(const Hash& decision, const Done& done) override;
+  bool serves(std::string_view payee) const override;
+  JournalAccount account() const override { return JournalAccount::test_bank; }
+  /// What recall() answers; nullopt if the row cannot be read.
+  std::optional<PaymentAnswer> look_up(const Hash& decision) const;
 
  private:
   using Instant = std::chrono::steady_clock::time_point;
@@ -114,7 +127,6 @@ class EmbeddedPaymentService final : public PaymentService {
   /// Returns the answer after its effects are durable; nullopt if they could not be stored.
   std::optional<PaymentAnswer> carry_out(const PaymentInstruction& instruction);
   PaymentAnswer answer_known(const PaymentInstruction& instruction, std::string_view row) const;
-  std::optional<PaymentAnswer> look_up(const Hash& decision) const;
   Result<PaymentAnswer> pay(const PaymentInstruction& instruction) const;
   std::chrono::milliseconds delay() const;
   PaymentAnswer refusal(std::string reason) const;

@@ -7,6 +7,7 @@
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/decisions/held_payments.h"
 #include "node/claims/insurer/duplicates/repeated_repayments.h"
+#include "node/claims/insurer/payments/chain_bookings.h"
 #include "node/runtime/store/commitment_openings.h"
 
 namespace baolian::node {
@@ -50,7 +51,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
     if (left == amount) return std::max(number, cancelled.last);
     if (booking.facts.returned == amount) {
       if (left == 0) TRY(reserve_repayment(services_, policy, {amount, reference}));
-      // This may be a late copy of the wrong request, which can have --accept too.
+      // This may be a late copy of the wrong request, which can be confirmed too.
       return fail(Errc::request_conflict,
                   "this booking was cancelled. If it was right after all, book the cancelled "
                   "part and add a number to the reference, as in BANK-71/2");
@@ -74,12 +75,14 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
         "hospital");
   }
   TRY(const claims::ClaimRows rows, decided_claim(services_, id));
-  if (rows.claim.unpaid > 0) {
+  if (rows.claim.unpaid > 0 || has_open_order(services_, rows)) {
     return fail(Errc::bad_argument,
                 "a payment of this claim is still open ('baolian payment list'). Book the money "
                 "when it is done, or lower a held order with 'baolian claim lower-payment'");
   }
-  return post_money_back(rows, amount, reference, adjuster);
+  TRY(const std::uint16_t number, post_money_back(rows, amount, reference, adjuster));
+  TRY(book_repayments(services_, id, number, adjuster.member.id));
+  return number;
 }
 
 Result<std::uint16_t> ClaimAdjudicator::cancel_money_back(const ClaimId& id, std::uint16_t number,
@@ -107,7 +110,10 @@ Result<std::uint16_t> ClaimAdjudicator::cancel_money_back(const ClaimId& id, std
                 "claim money-back', and add a number to the reference, as in BANK-71/2");
   }
   TRY(overpayment_now(rows));  // fails while the claim is owed another grant
-  return post_money_back(rows, left - right_amount, booking->second.reference, adjuster, number);
+  TRY(const std::uint16_t cancelling,
+      post_money_back(rows, left - right_amount, booking->second.reference, adjuster, number));
+  TRY(book_repayments(services_, id, cancelling, adjuster.member.id));
+  return cancelling;
 }
 
 /// The orders are lowered first. If the decision then fails, they stay held, and the next call
@@ -127,7 +133,9 @@ Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, Payment
   TRY(const std::uint64_t kept, overpayment_now(rows));
   TRY(const std::uint64_t taken_off, lower_held_orders(services_, payments, rows, booked + kept));
   if (taken_off > booked) return post_money_back(rows, taken_off - booked, "", adjuster);
-  const bool is_owed_again = kept > 0 && rows.claim.unpaid > 0 && rows.payout->number != last;
+  const bool is_owed_again = kept > 0 &&
+                             (rows.claim.unpaid > 0 || has_open_order(services_, rows)) &&
+                             rows.payout->number != last;
   if (last > 0 && !is_owed_again) return last;
   return fail(Errc::bad_argument,
               "no order of this claim is held after a correction; 'baolian payment list' says why "
