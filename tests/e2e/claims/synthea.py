@@ -16,6 +16,8 @@ SHORT = 7500
 LIMIT = "150000.00"  # above every bill but one, of 172,558.29
 LIMIT_OF_SEVERAL = "350.00"  # of the person with five bills of 75.00: the last committed gets what is left
 NOT_COVERED = {"system": "http://snomed.info/sct", "first": "65546002", "last": "65546002"}  # the bulk of one bill
+# Without an adapter only test persons of region 999999 are paid.
+BANK = 'import json, sys; print(json.dumps({"outcome": "paid", "reference": json.load(sys.stdin)["decision"]}))'
 
 
 def person_of(bundle, systems):
@@ -139,6 +141,7 @@ def test(make, options):
         return network.SKIPPED
     for step in (needs_paper, paid):
         net = make(currency="USD", options=["--person-id-system", "http://hl7.org/fhir/sid/us-ssn", "https://github.com/synthetichealth/synthea"])
+        net.configure("insurer-a", payment_program=json.dumps([sys.executable, "-SE", "-c", BANK]))
         net.start()
         moved = []
         for file in files:  # the stays are of many years; covers begin today

@@ -100,6 +100,15 @@ def orders(net, insurers=INSURERS):
     return found
 
 
+def check_journals(net):
+    """No stored network had an adapter that paid."""
+    for insurer in INSURERS:
+        entries = answer(net, f"{insurer}-adjuster", "journal", "list")["entries"]
+        booked = sorted((one["claim"], one["decision"], one["amount_fen"]) for one in entries if one["credit"] == "test_bank")
+        paid = sorted((*key, one["amount_fen"]) for key, one in orders(net, [insurer]).items() if one["state"] in ("paid", "posted"))
+        check(booked == paid, f"{insurer} has booked {booked}, and paid {paid}")
+
+
 def refuse_discharge(net, bundle):
     """The caller sends the bundle again after the upgrade, when it must be new to the node."""
     wait_for("the node says that it needs the upgrade", 60, lambda: net.status("hospital-a").get("reason") == "upgrade_required")
@@ -228,6 +237,7 @@ def test(make, options):
     same_answers(net, [one for one in answers if one["command"][0] == "counter"])  # a split needs version 4
     end_open_claims(net)
     pay_no_order_twice(net, before, known)
+    check_journals(net)
     pay_refused_stay(net, bundle)
     for step in stored_work.ON_VERSION_4.get(name, ()):
         step(net, known | {"clock": clock})

@@ -10,7 +10,10 @@
 #include "core/file.h"
 #include "core/prng.h"
 #include "ledger/fixture.h"
+#include "node/claims/insurer/payments/old_payments.h"
 #include "node/claims/running_bank.h"
+#include "node/runtime/base/decision_id.h"
+#include "node/runtime/tasks/staff_task.h"
 #include "node/test_store.h"
 #include "support/catch.h"
 
@@ -30,6 +33,10 @@ PaymentOrder order_of(std::uint64_t decision, std::uint64_t amount = 311'290) {
   out.claim = numbered<ClaimId>(decision + 1'000);
   out.number = 1;
   return out;
+}
+
+std::vector<JournalEntry> entries_of(const LocalStore& store, std::uint64_t decision) {
+  return journal_of(store, as_subject(order_of(decision).claim)).value();
 }
 
 /// A counterpart that keeps the promises of the port and does with each instruction what the test
@@ -133,6 +140,89 @@ TEST_CASE("payment: ordered, paid, announced, posted", "[payment]") {
   insurer.work_at(7'200'000);
   CHECK(bank.instructions == 1);
   CHECK(insurer.announced.size() == 1);
+}
+
+TEST_CASE("payment: a crash after the bank paid gives one transfer and one entry", "[payment]") {
+  ScriptedBank bank;
+  bank.choose = [] { return Reaction::lose_answer; };
+  Insurer insurer(bank);
+  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
+  insurer.work_at(0);
+  CHECK(entries_of(*insurer.store, 1).empty());
+  bank.choose = [] { return Reaction::answer; };
+  for (std::uint64_t now = 60'000; now < 60'006; now += 2) {
+    insurer.restart();
+    insurer.work_at(now);
+    insurer.work_at(now + 1);
+  }
+  CHECK(bank.payments.size() == 1);
+  const auto entries = entries_of(*insurer.store, 1);
+  REQUIRE(entries.size() == 1);
+  CHECK(credit_balance(entries, JournalAccount::bank) == 311'290);
+  CHECK(entries[0].reference == bank.reference(numbered<Hash>(1)));
+}
+
+TEST_CASE("payment: an order that is lowered to 0 is cancelled, and books nothing", "[payment]") {
+  ScriptedBank bank;
+  bank.choose = [] { return Reaction::refuse; };
+  Insurer insurer(bank);
+  const Hash id = numbered<Hash>(1);
+  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
+  insurer.work_at(0);
+  insurer.work_at(1);
+  REQUIRE(insurer.outbox->lower(id, 311'290).has_value());
+  insurer.restart();
+  insurer.work_at(60'000);
+  CHECK(insurer.announced.size() == 1);
+  CHECK(insurer.outbox->fact_of(id) == claims::PaymentFact::paid);
+  CHECK_FALSE(insurer.outbox->readdress(id, "999999198001010026"));
+  CHECK_FALSE(insurer.outbox->record_outcome(id, {.reference = "B", .may_follow_refusal = true})
+                  .has_value());
+  REQUIRE(insurer.outbox->posted(id).has_value());
+  CHECK(insurer.found(1).state == PaymentState::cancelled);
+  CHECK_FALSE(insurer.outbox->record_return(id, {.reference = "cancelled"}, "").has_value());
+  CHECK(bank.instructions == 1);
+  CHECK(entries_of(*insurer.store, 1).empty());
+}
+
+TEST_CASE("payment: a return reverses the entry once, and an order with a new id follows",
+          "[payment]") {
+  ScriptedBank bank;
+  Insurer insurer(bank);
+  PaymentOrder first = order_of(1);
+  const Hash id = first.instruction.decision = decision_id(first.claim, 1);
+  const StatedOutcome stated{.reference = bank.reference(id), .member = numbered<MemberId>(7)};
+  REQUIRE(insurer.outbox->order(first).has_value());
+  CHECK(insurer.outbox->record_return(id, stated, "").error().code == Errc::request_conflict);
+  insurer.work_at(0);
+  insurer.work_at(1);
+  CHECK(insurer.outbox->record_return(id, stated, "").error().code == Errc::busy);
+  REQUIRE(insurer.outbox->posted(id).has_value());
+  CHECK_FALSE(insurer.outbox->record_return(id, {.reference = "other"}, "").has_value());
+  insurer.check.hold = Hold::returned;
+  REQUIRE(insurer.outbox->record_return(id, stated, "户名不符").has_value());
+  insurer.restart();
+  insurer.work_at(2);
+  CHECK(bank.instructions == 1);
+  CHECK(insurer.outbox->find(id)->last_reason == "户名不符");
+  CHECK(insurer.outbox->fact_of(id) == claims::PaymentFact::finished);
+  CHECK(credit_balance(entries_of(*insurer.store, 1), JournalAccount::bank) == 0);
+  CHECK(entries_of(*insurer.store, 1).back().member == stated.member);
+  CHECK(insurer.outbox->readdress(id, "999999198001010026"));
+  insurer.check.hold = Hold::none;
+  insurer.work_at(10);
+  insurer.work_at(11);
+  REQUIRE(insurer.outbox->record_return(id, stated, "").has_value());
+  REQUIRE(bank.payments.size() == 2);
+  CHECK(bank.payments[1].payee == "999999198001010026");
+  CHECK(entries_of(*insurer.store, 1).size() == 3);
+  CHECK(credit_balance(entries_of(*insurer.store, 1), JournalAccount::bank) == 311'290);
+  CHECK(insurer.announced.size() == 1);
+  CHECK(insurer.outbox->open_orders().empty());
+  const auto orders = insurer.outbox->newest({}, TimeMs{UINT64_MAX}, 10)->orders;
+  REQUIRE(orders.size() == 2);
+  CHECK(std::ranges::count(orders, PaymentState::returned, &PaymentOrder::state) == 1);
+  CHECK(std::ranges::count(orders, PaymentState::posted, &PaymentOrder::state) == 1);
 }
 
 TEST_CASE("payment: an answer wakes the thread that takes it", "[payment]") {
@@ -357,13 +447,13 @@ TEST_CASE("payment: what the chain shows as paid is not sent, and a backup bring
   const Hash decision = numbered<Hash>(1);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   PaymentOrder backed_up = insurer.found(1);
-  CHECK(insurer.outbox->state_of(decision) == PaymentState::ordered);
+  CHECK(insurer.outbox->fact_of(decision) == claims::PaymentFact::ordered);
   insurer.outbox->rebuild(order_of(1));
   insurer.store->put(kOpenPayments, decision, backed_up);
   insurer.restart();
   insurer.work_at(0);
   CHECK(bank.instructions == 0);
-  CHECK(insurer.outbox->state_of(decision) == PaymentState::posted);
+  CHECK(insurer.outbox->fact_of(decision) == claims::PaymentFact::finished);
   CHECK(insurer.found(1).state == PaymentState::posted);
   backed_up.answer = PaymentAnswer{PaymentOutcome::paid, "BANK-1", "", kStart};
   insurer.store->put(kPostedPayments, decision, backed_up);
@@ -593,6 +683,61 @@ TEST_CASE("payment: refused once by the embedded service, then paid", "[payment]
   CHECK(test::embedded_payments(*rehearsal.store) == 0);
   rehearsal.work_until([&] { return state() == PaymentState::posted; });
   CHECK(test::embedded_payments(*rehearsal.store) == 1);
+}
+
+TEST_CASE("payment: without an adapter only test persons are paid", "[payment]") {
+  Rehearsal rehearsal;
+  rehearsal.restart_all();
+  PaymentOrder real = order_of(1);
+  real.instruction.payee = "11010519491231002X";
+  REQUIRE(rehearsal.outbox->order(real, /*may_repeat=*/true).has_value());
+  REQUIRE(rehearsal.outbox->order(order_of(2)).has_value());
+  rehearsal.work_until([&] { return rehearsal.outbox->open_orders().size() == 1; });
+  CHECK(credit_balance(entries_of(*rehearsal.store, 2), JournalAccount::test_bank) == 311'290);
+  const PaymentOrder waiting = rehearsal.outbox->open_orders().front();
+  CHECK(waiting.state == PaymentState::ordered);
+  CHECK_FALSE(waiting.is_known_unpaid());  // an earlier adapter may have paid it
+  CHECK(rehearsal.outbox->check(waiting).hold == Hold::no_bank);
+  CHECK(entries_of(*rehearsal.store, 1).empty());
+  REQUIRE(rehearsal.outbox->record_outcome(numbered<Hash>(1), {.reference = "B-1"}).has_value());
+  CHECK(credit_balance(entries_of(*rehearsal.store, 1), JournalAccount::bank) == 311'290);
+}
+
+TEST_CASE("payment: payments from before the journal are booked once, also those of a backup",
+          "[payment]") {
+  Rehearsal rehearsal;
+  rehearsal.restart_all();
+  const LocalStore& store = *rehearsal.store;
+  const auto keep = [&](std::uint64_t decision, std::uint64_t amount, const char* reference) {
+    PaymentOrder order = order_of(decision, amount);
+    order.state = PaymentState::posted;
+    order.answer = PaymentAnswer{PaymentOutcome::paid, reference, "", kStart};
+    store.put(kPostedPayments, order.instruction.decision, order);
+  };
+  const auto migrate = [&](TimeMs last_restore) {
+    REQUIRE(book_old_payments(store, rehearsal.service->service(), last_restore).has_value());
+  };
+  keep(1, 100, "BANK-1");
+  keep(2, 200, "EP-0123456789abcdef");
+  keep(3, 0, "cancelled");
+  rehearsal.put("delay_ms", "86400000");
+  REQUIRE(rehearsal.outbox->order(order_of(4, 400)).has_value());
+  rehearsal.work_until([&] { return test::embedded_payments(store) == 1; });
+  migrate({});
+  keep(5, 500, "BANK-5");
+  migrate(kStart);
+  CHECK(credit_balance(entries_of(store, 1), JournalAccount::bank) == 100);
+  CHECK(credit_balance(entries_of(store, 2), JournalAccount::test_bank) == 200);
+  CHECK(entries_of(store, 3).empty());
+  CHECK(credit_balance(entries_of(store, 4), JournalAccount::test_bank) == 400);
+  CHECK(credit_balance(entries_of(store, 5), JournalAccount::bank) == 500);
+
+  ScriptedBank adapter;
+  const auto outbox = PaymentOutbox::open(store, adapter, [] { return kStart; }, {}).value();
+  outbox->work(kStart + 86'400'000, [](const PaymentOrder&) {});
+  CHECK(adapter.instructions == 0);
+  CHECK(outbox->find(numbered<Hash>(3))->state == PaymentState::cancelled);
+  CHECK(outbox->find(numbered<Hash>(4))->state == PaymentState::paid);
 }
 
 TEST_CASE("payment: a crash of both between payment and answer pays once", "[payment]") {

@@ -24,6 +24,9 @@ class RunningBank final : public PaymentService {
     service_->instruct(instruction, std::move(done));
   }
   void recall(const Hash& decision, const Done& done) override { service_->recall(decision, done); }
+  bool serves(std::string_view payee) const override { return service_->serves(payee); }
+  JournalAccount account() const override { return service_->account(); }
+  const EmbeddedPaymentService& service() const { return *service_; }
 
  private:
   Reconciler reconciler_{wall_clock};

@@ -126,7 +126,9 @@ void print_candidates(const json& diagnosis, const BillMoney& unit) {
 }
 
 void print_claim_options(const json& answer, const BillMoney& unit) {
-  print_filled(answer, "claim {claim}: {state}; recorded at height {access_height:d}\n");
+  print_filled(answer,
+               answer.contains("unpaid") ? "claim {claim}: {unpaid}" : "claim {claim}: {state}");
+  print_filled(answer, "; recorded at height {access_height:d}\n");
   if (!exact_text_at(answer, "patient_name").empty())
     print_filled(answer, "name: {patient_name}\n");
   if (answer.contains("obstacle")) print_filled(answer["obstacle"], "{message}\n");

@@ -101,14 +101,13 @@ bool is_order_owed(const ledger::StateReader& state, const PaymentOrder& order) 
 OrderCheck check_order(const Services& services, const PaymentOrder& order) {
   auto tasks = services.tasks.holding(Held::bank_order, as_subject(order.claim));
   if (!tasks) return {Hold::unreadable};
-  std::ranges::stable_partition(*tasks,
-                                [](const StaffTask& one) { return one.kind == kRecovering; });
+  std::stable_partition(tasks->begin(), tasks->end(),
+                        [](const StaffTask& one) { return one.kind == kRecovering; });
   const Hold for_task = tasks->empty() ? Hold::none : hold_for_task(tasks->front().kind);
   const auto rows = claims::read_claim(services.state(), services.epoch(), order.claim);
-  OrderCheck out{for_task};
-  if (rows)
-    out = check_claim_and_payee(services, *rows, order, for_task)
-              .value_or(OrderCheck{Hold::unreadable});
+  Result<OrderCheck> found = OrderCheck{for_task};
+  if (rows) found = check_claim_and_payee(services, *rows, order, for_task);
+  OrderCheck out = found ? *std::move(found) : OrderCheck{Hold::unreadable};
   if (!tasks->empty()) out.task = task_id(tasks->front());
   return out;
 }

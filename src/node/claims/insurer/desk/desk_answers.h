@@ -195,6 +195,7 @@ struct CaseObstacle {
 struct ClaimOptions {
   ClaimId claim = {};
   contracts::ClaimPhase state = {};
+  std::optional<std::string> unpaid = {};
   Height access_height = {};
   bool review_requested = false;
   nlohmann::json product = nullptr;
@@ -220,6 +221,7 @@ struct ClaimOptions {
       FIELD(claim, "its id"),
       FIELD(patient_name, kAnyLength, "on this version of the bill; empty if not known"),
       SHAPED_FIELD(state, "ClaimState", "where it stands"),
+      OMITTED_FIELD(unpaid, "as in a Claim"),
       FIELD(access_height, "the block that records the access"),
       FIELD(review_requested, "the person asked for a review"),
       SHAPED_FIELD(product,

@@ -363,6 +363,7 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
   const auto policy = contracts::find_policy(services.state(), file.claim.policy);
   v1::ClaimOptions out{.claim = id,
                        .state = file.claim.phase,
+                       .unpaid = unpaid_word(services, id, file.claim),
                        .access_height = services.access.access_height(id, call.member.member.id),
                        .review_requested = file.claim.reviews > 0,
                        .product = desk::terms_json(

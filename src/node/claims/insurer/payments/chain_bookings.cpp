@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <mutex>
-#include <ranges>
 
 #include "node/claims/insurer/decisions/held_payments.h"
 #include "node/claims/insurer/payments/bank_journal.h"
@@ -135,7 +134,8 @@ Result<Next> ChainBookings::book_rebuilt(const Hash& id) const {
       services_.config.payment_program.empty() ? JournalAccount::test_bank : JournalAccount::bank;
   std::uint64_t lowered = 0;
   Changes changes;
-  for (PaymentOrder& order : std::views::reverse(orders)) {
+  std::ranges::reverse(orders);
+  for (PaymentOrder& order : orders) {
     TRY(const bool is_owed, lacks_entry(store, order));
     const auto decision = contracts::find_decision(services_.state(), rows->id, order.number);
     if (!is_owed || !decision) continue;
