@@ -49,6 +49,7 @@ class Claim:
 
     def report(self, yuan, *options, status="active"):
         bundle = insured_stays.settled_bundle(self.net, self.number, self.person, [("implant", yuan, "C", "X1")], {"basic-pool": 0})
+        bundles.resources(bundle, "Patient")[0].pop("birthDate", None)
         changed = f"{bundles.today() - datetime.timedelta(1)}T12:00:{next(self.versions):02}+08:00"
         bundles.resources(bundle, "Claim")[0].update(status=status, meta={"lastUpdated": changed})
         file = self.net.root / "bill.json"

@@ -1,6 +1,7 @@
 /// Bill and payee are checked before each attempt at the bank. An order that may be too high waits
 /// until an adjuster has lowered it or closed the claim's case of kept money. An order for a dead
-/// person or a minor waits until staff have named another payee. Tasks can hold a claim's orders too.
+/// person or a minor waits until staff have named another payee. Tasks can hold a claim's orders
+/// too.
 #pragma once
 
 #include "claims/claim_rows.h"
@@ -32,7 +33,8 @@ bool has_open_order(const Services& services, const claims::ClaimRows& rows);
 /// CommitmentOpenings::find().
 Result<std::uint64_t> booked_lowerings(const Services& services, const claims::ClaimRows& rows,
                                        std::uint16_t after);
-/// The part of it that the orders do not show: a restore brings an order back with its first amount.
+/// The part of it that the orders do not show: a restore brings an order back with its first
+/// amount.
 Result<std::uint64_t> unshown_lowerings(const Services& services, const claims::ClaimRows& rows,
                                         std::uint16_t after);
 

@@ -24,7 +24,8 @@ using api::json;
 
 namespace {
 
-/// As PaymentOutbox::newest(), of the states `ordered`, `refused` and `paid`. These orders are all in memory.
+/// As PaymentOutbox::newest(), of the states `ordered`, `refused` and `paid`. These orders are all
+/// in memory.
 PaymentOutbox::Page newest_open(const PaymentOutbox& outbox, PaymentState state, TimeMs from,
                                 TimeMs to, std::size_t limit) {
   PaymentOutbox::Page out{outbox.open_orders()};

@@ -189,7 +189,8 @@ void PaymentOutbox::take(const Answered& answered, TimeMs now, Changes& changes)
   changes.put(kOpenPayments, answered.decision, next);
 }
 
-/// For an order that has just been paid or cancelled. After a return, the chain needs no claims.pay.
+/// For an order that has just been paid or cancelled. After a return, the chain needs no
+/// claims.pay.
 void PaymentOutbox::close(const Hash& id, Changes& changes) {
   PaymentOrder& order = open_.at(id);
   ASSERT((order.state == PaymentState::cancelled) == (order.instruction.amount == 0));

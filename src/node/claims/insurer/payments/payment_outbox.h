@@ -116,8 +116,8 @@ class PaymentOutbox {
   /// `may_repeat`: this node may have sent the order before, and lost it with its data.
   Result<void> order(const PaymentOrder& order, bool may_repeat = false);
 
-  /// Processes answers, passes paid and cancelled orders to `on_paid`, and sends those that are due.
-  /// One pass of the controller `payments`, so that many orders share a commit.
+  /// Processes answers, passes paid and cancelled orders to `on_paid`, and sends those that are
+  /// due. One pass of the controller `payments`, so that many orders share a commit.
   Next work(TimeMs now, const OnPaid& on_paid);
 
   /// What the next attempt would find.

@@ -2,8 +2,9 @@
 /// one. The durable outbox (payment_outbox.h) needs its interface to be asynchronous and
 /// idempotent.
 ///
-/// The embedded service moves no money, so it pays only test persons. It has its own controller, queue and table. Refusals, late answers and
-/// crashes therefore occur between it and the outbox as with an external service.
+/// The embedded service moves no money, so it pays only test persons. It has its own controller,
+/// queue and table. Refusals, late answers and crashes therefore occur between it and the outbox as
+/// with an external service.
 #pragma once
 
 #include <chrono>
