@@ -105,7 +105,6 @@ struct StayMoney {
   std::vector<StayPayout> payouts;    ///< in the order of the chain
   bool is_at_counter = false;
   std::optional<Departure> departure{};
-  bool is_departure_lost = false;   ///< the patient waited, and may have paid and left since
   std::vector<ClaimId> payers{};    ///< all claims, in the order of payers
   std::vector<ClaimId> reopened{};  ///< an earlier payer's decision has taken their lines back
 

@@ -25,10 +25,11 @@
 #include "node/claims/hospital/countersigning/decision_countersigner.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/draft_bills.h"
-#include "node/claims/insurer/cases/case_routes.h"
-#include "node/claims/insurer/cases/case_tasks.h"
+#include "node/claims/hospital/inbox/bill_tasks.h"
 #include "node/claims/hospital/inbox/inbox_migration.h"
 #include "node/claims/hospital/inbox/inbox_routes.h"
+#include "node/claims/insurer/cases/case_routes.h"
+#include "node/claims/insurer/cases/case_tasks.h"
 #include "node/claims/insurer/cases/death_task.h"
 #include "node/claims/insurer/cases/payout_checker.h"
 #include "node/claims/insurer/decisions/claim_agent.h"
@@ -444,6 +445,8 @@ Result<void> InstitutionParts::State::open_claims() {
 void InstitutionParts::State::add_recovery_parts() {
   recovering.add(recovery->recovery_part(work));
   recovering.add(erasures->recovery_part());
+  recovering.add(money_tasks->recovery_part());
+  recovering.add(bills_to_recover(services, *reported, [this] { discharges->wake(); }));
   recovering.add({.wake = [this] {
     monitor.set_problem("recovering", std::nullopt);
     payments->send_now();

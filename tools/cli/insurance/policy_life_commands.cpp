@@ -667,8 +667,6 @@ void add_changed(json& all, const json& part) {
     all = {{"policies", json::array()}, {"unchanged", 0}, {"refused", json::array()}};
   }
   all["unchanged"] = number_at(all, "unchanged") + number_at(part, "unchanged");
-  if (part.contains("deaths_recorded"))
-    all["deaths_recorded"] = number_at(all, "deaths_recorded") + number_at(part, "deaths_recorded");
   if (part.contains("height")) all["height"] = part["height"];
   const json policies = part.value("policies", json::array());
   if (part.contains("repeated")) {
@@ -691,15 +689,11 @@ void add_changed(json& all, const json& part) {
 void print_changed(const json& answer) {
   fmt::print("policies {}: {}", answer.contains("file") ? "prepared" : "changed",
              answer["policies"].size());
-  const std::uint64_t deaths = number_at(answer, "deaths_recorded");
   const std::uint64_t unchanged = number_at(answer, "unchanged");
-  if (unchanged > deaths) fmt::print("; done before: {}", unchanged - deaths);
-  if (deaths > 0) fmt::print("; deaths recorded that shorten no cover: {}", deaths);
+  if (unchanged > 0) fmt::print("; done before: {}", unchanged);
   const json& refused = answer["refused"];
   if (!refused.empty()) fmt::print("; refused lines: {}", refused.size());
   fmt::print("\n");
-  if (deaths > 0)
-    fmt::print("WARNING: other insurers may not know these deaths. Ask the bureau to tell them\n");
   for (std::size_t i = 0; i < std::min(refused.size(), kLifeRefusalsShown); ++i) {
     print_filled(refused[i], "  line {line:d}: {reason}\n");
   }

@@ -16,7 +16,6 @@ class ClaimIndex;
 class ClaimWork;
 class ConsentMatcher;
 class Counter;
-class DeathWarnings;
 class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
@@ -50,7 +49,6 @@ struct ApiParts {
   ReportedLists* reported = nullptr;
   /// The name of a chain's region; empty if the directory of regions lacks it.
   std::function<std::string(const ChainId&)> region_name = {};
-  DeathWarnings* death_warnings = nullptr;
 };
 
 std::vector<ApiRoute> status_routes();
@@ -63,9 +61,6 @@ std::vector<ApiRoute> discharge_routes();
 std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
                                   const ClaimFiler& filer, Counter& counter);
 std::vector<ApiRoute> claim_routes();
-std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
-                                  const PendingDecisions& pending, ClaimWork& work,
-                                  PayoutChecker& payouts);
 std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator);
 std::vector<ApiRoute> payment_routes();
 std::vector<ApiRoute> evidence_routes();

@@ -53,7 +53,6 @@ struct Config {
   std::vector<std::string> payment_inquiry_program;
   std::uint64_t notice_program_limit_ms = 60'000;
   std::uint64_t payment_program_limit_ms = 60'000;
-  std::uint32_t refund_assumed_receipts = 0;
   std::string access_syslog_listen;
   std::string access_syslog_senders;
   std::map<std::string, std::string> access_programs;  ///< by system

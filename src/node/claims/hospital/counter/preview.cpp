@@ -10,6 +10,7 @@
 #include "contracts/adjudication/terms.h"
 #include "contracts/membership/membership.h"
 #include "node/claims/common/case_file.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/common/judged_days.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
@@ -29,7 +30,7 @@ class PreviewRound {
     // A draft has no public settlement yet.
     file_.settlement.is_confirmed = is_confirmed || bill.details.settlement_number.empty();
     choose_map(parts.services, parts.contents, file_);
-    may_have_died_ = warns_of_death(bill);
+    may_have_died_ = states_death_before_discharge(bill);
   }
 
   std::uint64_t left() const {
