@@ -99,6 +99,7 @@
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/scheduling/event_dispatcher.h"
 #include "node/runtime/store/case_answers.h"
+#include "node/runtime/senders/senders.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/old_files.h"
@@ -716,6 +717,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  search_routes(),
                  task_routes(),
                  recovering_routes(),
+                 sender_routes(),
                  fhir_claim_routes(),
                  fhir_audit_routes(all.audit->routes(desk::bill_json))});
 }

@@ -152,7 +152,6 @@ TEST_CASE("fhir xml: the encoding that the declaration names", "[gateway][xml]")
   }
   CHECK(read_single("\xFF\xFE" + converted(declared("\"UTF-16\""), "UTF-16LE")).payload ==
         expected);
-  CHECK(read_single(converted(declared("\"UTF-16\""), "UTF-16BE")).payload == expected);
   const auto other = read_discharges(converted(declared("\"Big5\""), "GB18030"), {});
   REQUIRE_FALSE(other.has_value());
   CHECK(has(other.error().context, "another encoding"));

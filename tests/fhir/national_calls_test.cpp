@@ -4,6 +4,7 @@
 #include "formats/fhir/comparable_bill.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir.h"
+#include "formats/fhir/text_encoding.h"
 #include "formats/input/code_table.h"
 #include "support/catch.h"
 
@@ -82,7 +83,7 @@ TEST_CASE("national calls: the name is that of the valid settlement", "[national
   file[6]["output"]["setlinfo"]["psn_name"] = "NAME";
   std::string text = file.dump(-1, ' ', /*ensure_ascii=*/true);
   text.replace(text.find("NAME"), 4, "\xD6\xA3\xCE\xB0");
-  CHECK(stay_in(text).patient_name == "郑伟");
+  CHECK(stay_in(to_utf8(text, "GB18030").value()).patient_name == "郑伟");
 }
 
 TEST_CASE("national calls: other layouts give the same record", "[national]") {

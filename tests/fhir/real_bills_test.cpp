@@ -5,6 +5,7 @@
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/person_number.h"
+#include "formats/fhir/text_encoding.h"
 #include "formats/input/dry_run.h"
 #include "formats/input/product_json.h"
 #include "support/catch.h"
@@ -600,18 +601,21 @@ TEST_CASE("real bills: the encodings of Chinese and Windows programs are read",
           "[gateway][bills]") {
   const std::string text = with(small_bundle(), R"("text":"one")", R"("text":"血细胞分析")");
   const ClaimPayload expected = only(read(text)).payload;
-  CHECK(only(read(converted(text, "GB18030"))).payload == expected);
-  CHECK(only(read(converted(text, "GBK"))).payload == expected);
+  for (const char* encoding : {"GB18030", "GBK", "UTF-16LE", "UTF-16BE"}) {
+    INFO(encoding);
+    CHECK(refusal(converted(text, encoding)).context.find("--encoding") != std::string::npos);
+    CHECK(only(read(to_utf8(converted(text, encoding), encoding).value())).payload == expected);
+  }
   CHECK(only(read("\xFF\xFE" + converted(text, "UTF-16LE"))).payload == expected);
   CHECK(only(read("\xEF\xBB\xBF" + text)).payload == expected);
   CHECK(only(read("\x84\x31\x95\x33" + converted(text, "GB18030"))).payload == expected);
-  CHECK(only(read(converted(text, "UTF-16LE"))).payload == expected);
-  CHECK(only(read(converted(text, "UTF-16BE"))).payload == expected);
   // In GBK the first two are valid UTF-8, and 王伟 partly. The others are valid GBK in UTF-8.
   for (const std::string name : {"住院", "支", "王伟", "é", "β"}) {
     const std::string few = with(small_bundle(), R"("text":"one")", R"("text":")" + name + "\"");
     CHECK(only(read(few)).payload.items[0].name == name);
-    if (name.size() > 2) CHECK(only(read(converted(few, "GBK"))).payload.items[0].name == name);
+    if (name.size() > 2)
+      CHECK(only(read(to_utf8(converted(few, "GBK"), "GBK").value())).payload.items[0].name ==
+            name);
   }
   // What would be read as other characters is refused.
   const std::string traditional =
@@ -671,7 +675,7 @@ TEST_CASE("real bills: products, code maps and supplements are read in the same 
   REQUIRE(text.has_value());
   const auto product = read_product_json(*text);
   REQUIRE(product.has_value());
-  CHECK(*read_product_json(converted(*text, "GB18030")) == *product);
+  CHECK_FALSE(read_product_json(converted(*text, "GB18030")));
   CHECK(*read_product_json("\xFF\xFE" + converted(*text, "UTF-16LE")) == *product);
   const auto damaged = parse_json("{\"a\":\xFF}");
   REQUIRE_FALSE(damaged.has_value());

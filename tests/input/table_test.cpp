@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <random>
 
-#include "formats/input/lists/list_frame.h"
 #include "formats/input/lists/person_list.h"
+#include "formats/input/table_cells.h"
 #include "formats/input/workbook_writer.h"
 #include "input/test_workbook.h"
 #include "support/catch.h"
@@ -54,6 +54,42 @@ struct Reading {
   std::string said{};     ///< the error, or the reasons and what is left out
 };
 
+std::string text_of(const ListPreview& preview) {
+  std::string out = preview.encoding + "\n";
+  for (const ReadColumn& one : preview.columns)
+    out += fmt::format("{} ({})\n", one.title, one.meaning);
+  for (const UnreadColumn& one : preview.unread) {
+    out += fmt::format("{} {} {}: {}\n", one.is_known ? "unread" : "unknown", one.letter, one.title,
+                       fmt::join(one.values, "|"));
+  }
+  return out + fmt::to_string(fmt::join(preview.skipped, "\n"));
+}
+
+/// `insured` has the persons who are taken, and "?" behind them if that needs --accept.
+Reading read_list(ListPurpose purpose, const std::string& content, const TableChoices& choices = {},
+                  const std::string& name = "list") {
+  const std::string file = content.starts_with("PK") ? content : with_persons(content);
+  auto list = ListReader::open(std::bind_front(&Sheet::of_bytes, std::string_view(file), name),
+                               {purpose, choices, {"urn:oid:2.16.156.10011.1.3"}});
+  if (!list) return {"stops", list.error().context};
+  Reading out;
+  while (true) {
+    const auto next = list->next();
+    if (!next) return {"stops", next.error().context};
+    const std::optional<ListRow>& row = *next;
+    if (!row) break;
+    if (row->note) {
+      out.said += fmt::format("line {}: {}\n", row->row.line, row->note.reason());
+      continue;
+    }
+    out.insured +=
+        fmt::format("{}{}", out.insured.empty() ? "" : " ", std::stoi(row->person.substr(14, 3)));
+  }
+  if (list->preview().needs_accept) out.insured += "?";
+  out.said += text_of(list->preview());
+  return out;
+}
+
 Reading import_list(const std::string& content, const TableChoices& choices = {}) {
   constexpr std::uint32_t kNewYear = 20'819;  // 2027
   const std::string file = content.starts_with("PK") ? content : with_persons(content);
@@ -72,7 +108,7 @@ Reading import_list(const std::string& content, const TableChoices& choices = {}
       PersonList::check(std::bind_front(&Sheet::of_bytes, std::string_view(file), "list"), options,
                         [](const SheetRow&, unsigned) { return ok(); });
   if (!list) return {"stops", list.error().context};
-  Reading out{.said = list->notes().summary()};
+  Reading out{.said = text_of(list->preview())};
   const auto show = [&](const ListLine& line) {
     out.said += line.note.reason();
     if (!line.is_to_enrol()) return;
@@ -81,6 +117,7 @@ Reading import_list(const std::string& content, const TableChoices& choices = {}
     if (line.from_day != kNewYear) out.insured += fmt::format("+{}", line.from_day - kNewYear);
   };
   REQUIRE(list->run(nullptr, show));
+  if (list->preview().needs_accept) out.insured += "?";
   return out;
 }
 
@@ -106,351 +143,180 @@ std::string rows_or_error(const std::string& file, const TableRules& rules = {})
   }
 }
 
-TEST_CASE("tables: particulars agree with their row") {
-  for (const char* list :
-       {"员工姓名,员工身份证号,被保险人姓名\n张三,#1,张小明",
-        "户名,身份证号,被保险人姓名\n张三,#1,张小明", "学生姓名,家长姓名,身份证号\n张小明,张三,#1",
-        "姓名,身份证号,配偶姓名,配偶身份证号\n张三,#1,李四,#2"}) {
-    expect(import_list(list), "stops", "a further person");
+using enum ListPurpose;
+constexpr std::array kAskingPurposes{consents, premiums,   ends,      deaths,
+                                     unpaid,   no_consent, one_person};
+
+TEST_CASE("lists: an unknown column with content is shown, and needs an answer") {
+  const std::string list = "姓名,身份证号,回访\n甲,#1,是\n乙,#2,否";
+  for (const ListPurpose purpose : kAskingPurposes) {
+    expect(read_list(purpose, list), "1 2?", "unknown C 回访: 是|否");
+    expect(read_list(purpose, list, {.columns = "ignore=C"}), "1 2", "unread C 回访");
+    expect(read_list(purpose, list, {.rows = "C=是"}), "1", "line 3 (by column C)");
+    expect(read_list(purpose, "姓名,身份证号,回访\n甲,#1,"), "1");
+    expect(read_list(purpose, "姓名,身份证号\n甲,#1,另有安排"), "1?", "unknown C : 另有安排");
+    expect(read_list(purpose, "身份证号,备注\n#1,另有安排"), "1?");
   }
-  expect(import_list("姓名,身份证号,家长姓名,家长签字\n张明,#1,张三,张明"), "stops",
-         "another signer");
-  expect(import_list("姓名,身份证号,年龄\n张三,#1,8"), "stops", "年龄");
-  expect(import_list("姓名,身份证号,入职日期\n张三,#1,2027-03-01"), "stops", "入职日期");
-  for (const char* list : {"员工姓名,被保险人姓名,被保险人身份证号\n张三,张小明,#1",
-                           "员工姓名,员工身份证号,被保险人姓名\n张三,#1,张三",
-                           "姓名,身份证号,家长姓名,家长签字\n张明,#1,张三,张三",
-                           "姓名,身份证号,年龄,入职日期\n张三,#1,47,2020-03-01"}) {
-    expect(import_list(list), "1");
-  }
+  expect(read_list(consents, list, {.columns = "status=C"}), "1", "line 3: the line's status");
+  expect(import_list(list), "1 2?");
+  expect(import_list("身份证号,备注\n#1,换成#2"), "1", "换成99999919**********");
+  for (const char* title :
+       {"岗位生效日期", "工资变动日期", "补贴金额", "保障计划", "是否个账支付", "配偶姓名"})
+    expect(import_list(fmt::format("身份证号,{}\n#1,2027-01-02", title)), "1?", "unknown B");
+  expect(import_list("身份证号,岗位生效日期\n#1,2027-01-02", {.columns = "from=B"}), "1+1");
+  expect(import_list("身份证号,*保险 生效日期（必填）\n#1,2027-01-02"), "1+1");
 }
 
-TEST_CASE("tables: the file's name and its reasons agree with an end") {
-  const auto ends = [](const std::string& name, const std::string& reason, bool is_death) {
-    LineAction action = LineAction::on(LineAction::Kind::ends, 20'819);
-    action.is_death = is_death;
-    const std::string file = with_persons("身份证号,减员原因\n#1," + reason);
-    const auto open =
-        with_totals(std::bind_front(&Sheet::of_bytes, std::string_view(file), name), action.kind);
-    Sheet sheet = open([](const Cells&) { return true; }, list_rules({}, action.kind)).value();
-    sheet.notes().use(0, "number");
-    look_at_unread(sheet.notes(), 2, {person(1), reason}, action);
-    return sheet.notes().check().has_value();
-  };
-  CHECK(ends("增员/减员名单.csv", "离职", false));
-  CHECK(ends("list.csv", "死亡", true));
-  CHECK_FALSE(ends("增员名单.csv", "离职", false));
-  CHECK_FALSE(ends("死亡人员.csv", "停保", false));
-  CHECK_FALSE(ends("list.csv", "死亡", false));
-  CHECK_FALSE(ends("list.csv", "离职", true));
+TEST_CASE("lists: a known column that the command does not read can need an answer") {
+  expect(read_list(ends, "身份证号,生效日期\n#1,2027-03-31"), "1?");
+  expect(read_list(ends, "身份证号,死亡日期\n#1,2027-03-31"), "1?");
+  expect(read_list(deaths, "身份证号,离职日期\n#1,2027-03-31"), "1?");
+  expect(read_list(deaths, "身份证号,死亡日期\n#1,2027-03-31"), "1", "死亡日期 (to)");
+  expect(read_list(consents, "身份证号,截止日期\n#1,2027-03-31"), "1?");
+  expect(read_list(consents, "身份证号,生效日期,缴费方式\n#1,2027-03-31,现金"), "1");
+  expect(read_list(premiums, "身份证号,应缴金额\n#1,260"), "1?");
+  expect(read_list(premiums, "身份证号,应缴金额,实缴金额\n#1,260,260"), "1");
 }
 
-TEST_CASE("tables: a file's name is judged like a title") {
-  using enum LineAction::Kind;
-  const auto accepts = [](LineAction::Kind kind, const std::string& name) {
-    const std::string file = with_persons("身份证号\n#1");
-    const auto open =
-        with_totals(std::bind_front(&Sheet::of_bytes, std::string_view(file), name), kind);
-    Sheet sheet = open([](const Cells&) { return true; }, list_rules({}, kind)).value();
-    sheet.notes().use(0, "number");
-    look_at_unread(sheet.notes(), 2, {person(1)}, LineAction::on(kind, 20'819));
-    return sheet.notes().check().has_value();
-  };
-  CHECK_FALSE(accepts(consents, "未回复人员.csv"));
-  CHECK_FALSE(accepts(consents, "待签字名单.xlsx"));
-  CHECK_FALSE(accepts(takes_premium, "催缴名单.csv"));
-  CHECK_FALSE(accepts(takes_premium, "代扣送盘.xlsx"));
-  CHECK_FALSE(accepts(insures, "2025年参保名单.xlsx"));
-  CHECK_FALSE(accepts(takes_premium, "unpaid.csv"));
-  CHECK_FALSE(accepts(consents, "NotSigned_12.xlsx"));
-  CHECK_FALSE(accepts(insures, "HR-LEAVERS.csv"));
-  CHECK_FALSE(accepts(ends, "new hires.csv"));
-  for (const char* name : {"refused.csv", "opt-out.csv", "bu_tong_yi.csv", "lizhi_2026.csv"})
-    CHECK_FALSE(accepts(consents, name));
-  CHECK(accepts(insures, "list.csv.refused.xlsx"));
-  CHECK(accepts(voids, "unpaid.csv"));
-  CHECK(accepts(consents, "notice-0417.csv"));
-  CHECK(accepts(insures, "某公司2027年参保名单（最终版） - 副本 (2).xlsx"));
-  CHECK(accepts(takes_premium, "代扣成功明细_导出20261230.csv"));
-  for (const char* name : {"名单.csv", "工作簿1.xlsx", "新建 Microsoft Excel 工作表.xlsx"})
-    CHECK(accepts(consents, name));
+TEST_CASE("lists: words are not crowded out of the preview") {
+  std::string list = "身份证号,回访\n";
+  for (int i = 0; i < 50; ++i) list += fmt::format("#1,{}\n", i);
+  const Reading reading = read_list(consents, list + "#2,再想想");
+  CHECK(has_any(reading.said, {"再想想"}));
+  CHECK(std::ranges::count(reading.said, '|') == 19);
 }
 
-TEST_CASE("tables: a column is used only if all words of its heading are known") {
-  for (const std::string title : {"岗位生效日期", "工资变动日期", "试用期终止日期", "申请离职日期",
-                                  "补贴金额", "工资档次", "岗位变动", "工资支付方式"})
-    expect(import_list("身份证号," + title + "\n#1,2027-01-02"), "stops", "an unknown heading");
-  const std::string list = "身份证号,岗位生效日期\n#1,2027-01-02";
-  expect(import_list(list, {.rows = "unread=ignore"}), "stops", "from=B");
-  expect(import_list(list, {.columns = "from=B"}), "1+1");
-  expect(import_list(list, {.columns = "ignore=B"}), "1");
-  expect(import_list("身份证号,*保险生效日期（必填）\n#1,2027-01-02"), "1+1");
+TEST_CASE("lists: any text is a name, unless it has a note in brackets") {
+  const std::string list = "姓名,身份证号\n扎西卓玛,#1\n张王子涵,#2\n王五（已退保）,#3\n江离,#4";
+  expect(import_list(list), "1 2 4", "a note in brackets");
+  expect(import_list(list, {.rows = "use=4"}), "1 2 3 4");
 }
 
-TEST_CASE("tables: a row that does not say yes does not count as yes") {
+TEST_CASE("lists: a file's name is not read") {
+  for (const char* name : {"no-consent.csv", "未授权.csv", "同意.csv"})
+    expect(read_list(consents, "身份证号,是否同意\n#1,是\n#2,否", {}, name), "1");
+}
+
+TEST_CASE("lists: a row whose status is not yes is refused") {
   for (const Cells& one : std::vector<Cells>{{"是否同意授权", "是", "否"},
                                              {"是否参加", "1", "0"},
                                              {"是否参保", "TRUE", "FALSE"},
-                                             {"交易状态", "成功", "失败"},
                                              {"交易状态", "成功", "处理中"},
                                              {"审核结果", "通过", "不通过"},
-                                             {"是否同意", "是", ""},
+                                             {"是否同意", "同意", ""},
+                                             {"是否同意", "同意", "同意（已撤回）"},
+                                             {"是否同意", "同意", "同意（待核实）"},
                                              {"勾选", "√", ""},
-                                             {"是否作废", "否", "是"},
+                                             {"状态", "退休", "1"},
                                              {"保费支付状态", "已支付", "未支付"},
                                              {"status", "OK", "E51"}}) {
     const std::string list = fmt::format("身份证号,{}\n#1,{}\n#2,{}\n", one[0], one[1], one[2]);
     INFO(list);
-    expect(import_list(list), "stops", "--rows B=" + one[1]);
+    expect(import_list(list), "1", "status does not confirm");
     expect(import_list(list, {.rows = "B=" + one[1]}), "1", "line 3 (by column B)");
-    expect(import_list(list, {.columns = "ignore=B"}), "1 2", "left out: B");
+    expect(import_list(list, {.columns = "ignore=B"}), "1 2", "unread B");
   }
-  expect(import_list("身份证号,备注\n#1,\n#2,已撤回"), "stops",
-         "column B 备注 has a status in line 3");
-  expect(import_list(book("身份证号,是否参保\n#1,<c t='b'><v>0</v></c>")), "stops", "column B");
-  expect(import_list("身份证号,婚姻状态,是否党员,状态,是否离职,审核意见\n#1,已婚,否,在职,否\n#2,"
-                     "未婚,是,退休,"),
-         "1 2");
+  expect(import_list("身份证号,备注\n#1,\n#2,已撤回"), "1", "column B");
+  expect(import_list(book("身份证号,是否参保\n#1,<c t='b'><v>0</v></c>")), "", "column B");
+  expect(import_list("身份证号,婚姻状态,是否党员,状态\n#1,已婚,否,在职\n#2,未婚,是,退休"), "1 2");
 }
 
-TEST_CASE("tables: what a status means depends on the command") {
-  using Kind = LineAction::Kind;
-  const auto passes = [](Kind kind, const std::string& title, const std::string& cell) {
-    TableNotes notes;
-    notes.set_titles({title});
-    look_at_unread(notes, 2, {cell}, {kind});
-    return notes.check().has_value();
-  };
-  CHECK(passes(Kind::takes_premium, "实扣金额", "260.00"));
-  for (const char* amount : {"0.00", "-260.00", "(260.00)", ""})
-    CHECK_FALSE(passes(Kind::takes_premium, "实扣金额", amount));
-  CHECK(passes(Kind::voids, "交易状态", "失败"));
-  CHECK_FALSE(passes(Kind::voids, "交易状态", "成功"));
-  CHECK(passes(Kind::ends, "状态", "离职"));
-  CHECK_FALSE(passes(Kind::ends, "状态", "正常"));
-  CHECK_FALSE(passes(Kind::ends, "状态", "离职已撤回"));
-  CHECK_FALSE(passes(Kind::ends, "审核结果", "不通过"));
-  CHECK(passes(Kind::takes, "同意日期", "2026-11-30"));
+TEST_CASE("lists: what a status or change means depends on the command") {
+  const std::string debits = "身份证号,交易状态\n#1,成功\n#2,失败\n#3,已授权";
+  expect(read_list(premiums, debits), "1");
+  expect(read_list(unpaid, debits), "2");
+  expect(read_list(no_consent, "身份证号,是否同意\n#1,是\n#2,否\n#3,"), "2");
+  expect(read_list(ends, "身份证号,状态\n#1,离职\n#2,正常\n#3,离职（已撤回）"), "1");
+  expect(read_list(ends, "身份证号,是否参保\n#1,是"), "1?");
+  const std::string changes = "身份证号,增减\n#1,增员\n#2,减员（已离职）\n#3,死亡\n#4,暂不减员";
+  expect(import_list(changes), "1", "leaves");
+  expect(read_list(ends, changes), "2", "line 5: the column of changes says neither");
+  expect(read_list(deaths, changes), "3", "line 3: the list reports another change");
+  expect(read_list(ends, "身份证号,增减\n#1,\n#2,减员"), "2", "line 2 (no change)");
+  expect(read_list(ends, "身份证号,减员原因\n#1,辞职\n#2,死亡"), "1", "column B");
+  expect(read_list(ends, "身份证号,备注\n#1,\n#2,减员"), "stops", "--columns change=B");
+  expect(read_list(consents, "身份证号,部门\n#1,装配\n#2,已离职"), "1", "column B");
 }
 
-/// Why a command stops for a list on 2027-01-01; empty if it does not.
-std::string stop_of(LineAction::Kind kind, const std::string& text,
-                    const TableChoices& choices = {}) {
-  const std::string file = text.starts_with("PK") ? text : with_persons(text);
-  const auto is_heading = [](const Cells& cells) { return !cells.empty() && cells[0] == "号"; };
-  const OpenList open = std::bind_front(&Sheet::of_bytes, std::string_view(file), "list");
-  auto sheet = with_totals(open, kind)(is_heading, list_rules(choices, kind));
-  REQUIRE(sheet);
-  sheet->use("number", {0});
-  if (kind == LineAction::Kind::sets_sums) sheet->use("amount", {1}, Holds::amount);
-  while (true) {
-    const auto next = sheet->next();
-    if (!next) return next.error().context;
-    const std::optional<SheetRow>& row = *next;
-    if (!row) return "";
-    if (!row->is_data || is_about_list(row->cells)) continue;
-    if (kind == LineAction::Kind::takes_premium)
-      paid_in_line(sheet->notes(), row->line, row->cells, 2);
-    look_at_unread(sheet->notes(), row->line, row->cells, LineAction::on(kind, 20'819));
-  }
-}
-
-TEST_CASE("tables: where a row grants or ends something, the unknown stops") {
-  using enum LineAction::Kind;
-  const auto stops = [](LineAction::Kind kind, const std::string& text, const std::string& why) {
-    INFO(text);
-    CHECK_THAT(stop_of(kind, text), Catch::Contains(why));
-  };
-  for (const char* text :
-       {"号,签名\n#1,拒签", "号,本人签字\n#1,", "号,授权截止日期\n#1,2026-06-30",
-        "号,保险公司\n#1,某人寿", "号,保险公司名称\n#1,某公司", "号,其他\n#1,再想想"})
-    stops(consents, text, "column B");
-  for (const char* note : {"注：李四已撤回授权", "注：,李四除外", "李四还要再想想"})
-    stops(consents, fmt::format("号,姓名\n#1,李四\n{}", note), "line 3: a note");
-  for (const char* title : {"续保人员名单", "在职员工花名册", "参保人员名单", "催缴名单",
-                            "待扣款清单", "某公司春游名单"}) {
-    for (const auto kind : {ends, takes_premium}) {
-      const std::string list = fmt::format("{}\n号,姓名\n#1,甲", title);
-      stops(kind, list, fmt::format("line 1: a note that may matter: “{}”", title));
-      CHECK(stop_of(kind, list, {.rows = "use=1"}).empty());
-    }
-  }
-  stops(ends, "员工花名册\n号,姓名\n#1,甲", "line 1: a note");
-  stops(ends, "号,备注\n#1,继续参保", "column B 备注");
-  stops(takes_premium, "号,备注\n#1,账户冻结", "column B 备注");
-  stops(takes_premium, "号,应缴金额,实缴金额\n#1,260,260\n#2,260,26", "line 3: its amounts differ");
-  stops(takes_premium, "号,扣款日期\n#1,2027-02-01", "a day");
-  stops(sets_sums, "号,额,单位\n#1,2,万元", "another unit in column C");
-  stops(sets_sums, "号,额\n#1,2\n注：以上金额以万元计", "line 3: another unit");
-  stops(sets_sums, "号,额,年度\n#1,2,2025", "column C 年度");
-}
-
-TEST_CASE("tables: ordinary lists need no option") {
-  using enum LineAction::Kind;
-  const auto passes = [](LineAction::Kind kind, const std::string& text) {
-    INFO(stop_of(kind, text));
-    CHECK(stop_of(kind, text).empty());
-  };
-  passes(consents,
-         "某市2027年同意授权人员名单\n号,姓名,签名,签署日期,授权截止日期\n#1,甲,甲,2026-12-01,2029-"
-         "12-31");
-  passes(takes_premium,
-         "某银行代扣成功清单\n号,账号,金额,交易日期,交易状态,摘要\n#1,62**1,260.00,2026-12-30,"
-         "交易成功,代扣保费");
-  passes(ends,
-         "某公司1月减员名单\n单位：某公司（盖章）\n号,部门,离职原因,备注\n#1,装配,回乡,"
-         "已离职\n填表人：某某");
-  passes(consents, "2027年度某某惠民保参保人员名册（某社区）\n号,备注\n#1,儿童");
-  passes(
-      takes_premium,
-      "某银行批量代扣成功明细\n币种：人民币\n号,交易金额\n#1,260\n#2,260\n总笔数：2,总金额：520");
-  passes(
-      takes_premium,
-      "保费收缴登记表\n号,金额,缴费方式,收款人,电话,收据号\n#1,260,现金,王五,1,01\n小计1人,260\n#2,"
-      "260,微信,王五,,02\n小计1人,260\n合计2人,520");
-  passes(consents,
-         "医保数据查询授权同意人员名单\n号,姓名\n#1,张 三\n#2,阿依古丽·买买提\n#3,李四（大）");
-  passes(sets_sums, "期初累计赔付情况表\n单位：元\n号,已赔付\n#1,28\n合计,28");
-  expect(import_list("姓名,身份证号\n甲,#1\n以下空白\n注：本表一式两份，单位和保险公司各留一份。"),
-         "1");
-  passes(sets_sums, "号,额,单位,姓名\n#1,2,某厂,甲\n注：金额单位为元");
-}
-
-TEST_CASE("tables: the usual codes of banks and insurers need no option") {
-  using enum LineAction::Kind;
-  const std::string paid = "号,姓名,交易金额,返回码,借贷标志\n#1,王志超,260,0000,贷\n#2,江离,260,";
-  CHECK(stop_of(takes_premium, paid + "00,贷").empty());
-  for (const char* rest : {"0051,贷", ",贷", "0000,借", "0000,"})
-    CHECK_THAT(stop_of(takes_premium, paid + rest), Catch::Contains("line 3"));
-  CHECK_FALSE(stop_of(voids, "号,返回码\n#1,0000").empty());
-  expect(import_list("身份证号,职业类别\n#1,1类\n#2,二类\n#3,3"), "1 2 3");
-  expect(import_list("身份证号,职业类别\n#1,拒保"), "stops", "column B");
-}
-
-TEST_CASE("tables: a cell that decides is known as a whole") {
-  for (const char* text : {"不减", "暂不减员", "取消减员", "取消增员", "拟增员"})
-    CHECK(listed_change(text) == ListedChange::unknown);
-  CHECK(listed_change("减员（已离职）") == ListedChange::leaves);
-  for (const char* way : {"医保代扣", "未缴", "儿子医保卡", "现金未交"})
+TEST_CASE("lists: a premium counts only if it was paid in money") {
+  expect(read_list(premiums, "身份证号,实扣金额\n#1,260.00\n#2,0.00\n#3,"), "1",
+         "the amount is missing");
+  expect(read_list(premiums, "身份证号,实缴金额,交易金额\n#1,260,260\n#2,260,26"), "1");
+  expect(read_list(premiums, "身份证号,金额\n#1,260\n#1,-260"), "stops", "that it reverses");
+  expect(read_list(premiums, "身份证号,金额（万元）\n#1,2"), "stops", "another unit");
+  expect(read_list(premiums, "身份证号,缴费方式\n#1,微信支付\n#2,暂欠\n#3,个人账户\n#4,"), "1");
+  for (const char* way : {"医保代扣", "未缴", "儿子医保卡", "现金未交", ""})
     expect(import_list(fmt::format("身份证号,缴费方式\n#1,现金\n#2,{}", way)), "1", "write 现金");
+  expect(read_list(balances, "person,expense,paid,单位\n#1,2,1,万元"), "stops",
+         "another unit in column D");
+  expect(read_list(balances, "person,expense,paid\n#1,2,1\n注：以上金额以万元计"), "stops",
+         "another unit");
 }
 
-TEST_CASE("tables: the last character of a name is a remark if its row shows that") {
-  const auto stop = [](const std::string& cells) {
-    return stop_of(LineAction::Kind::insures, "号,姓名,户名\n#1," + cells);
-  };
-  for (const char* cells : {"王五满,王五", "王五付,王 五", "王五 超,"})
-    CHECK_THAT(stop(cells), Catch::Contains("column B"));
-  for (const char* cells : {"王志超,王志超", "王志超,王五", "王 志 超,", "王 超,"})
-    CHECK(stop(cells).empty());
+TEST_CASE("lists: ordinary lists need no option") {
+  expect(read_list(consents,
+                   "某市2027年同意授权人员名单\n序号,姓名,身份证号,电话,签署日期\n1,张 "
+                   "三,#1,1,2026-12-01\n2,阿依古丽·买买提,#2"),
+         "1 2");
+  expect(read_list(premiums,
+                   "某银行代扣清单\n币种：人民币\n身份证号,账号,金额,交易日期,交易状态\n#1,62**1,"
+                   "260.00,2026-12-30,交易成功\n总笔数：1,总金额：260"),
+         "1");
+  expect(read_list(ends,
+                   "某公司1月减员名单\n单位：某公司（盖章）\n身份证号,部门,离职原因\n#1,装配,"
+                   "回乡\n填表人：某某"),
+         "1");
+  expect(read_list(
+             balances,
+             "期初累计赔付情况表\n单位：元\n身份证号,累计费用（元）,已赔付\n#1,90,28\n合计,90,28"),
+         "1");
+  expect(import_list("终止日期：2027-12-31\n姓名,身份证号\n甲,#1\n一车间 "
+                     "Subtotal,1\n\n姓名,身份证号\n乙,#2\n以下空白"),
+         "1 2", "以下空白");
+  expect(read_list(consents, "名单，共两人\n#1\n\n#2\n合计2人"), "1 2");
 }
 
-TEST_CASE("tables: remarks, gaps, totals and periods stop") {
-  using enum LineAction::Kind;
-  const auto stops = [](LineAction::Kind kind, const std::string& text, const std::string& why) {
-    INFO(text);
-    CHECK_THAT(stop_of(kind, text), Catch::Contains(why));
-  };
-  for (const char* name : {"李四（不同意）", "李四（未交）", "李四暂不减", "李四 调走", "王五离",
-                           "李四免", "李四殁2", "欧阳明休", "古丽·买买提缺"}) {
-    for (const auto kind : {consents, takes_premium, ends})
-      stops(kind, fmt::format("号,姓名\n#1,{}", name), "column B");
-  }
-  stops(consents, "号,签字日期\n#1,2026.12.1\n#2,", "an empty cell in line 3");
-  stops(consents, "#1,甲\n#2,乙,同意", "column C");
-  stops(takes_premium, "号,收据号\n#1,001\n#2,", "an empty cell");
-  stops(ends, "号,离职原因\n#1,辞职\n#2,", "an empty cell");
-  stops(ends, "号,状态\n#1,暂不减员", "a status");
-  stops(takes_premium, "号,缴费方式\n#1,暂欠", "column B");
-  stops(takes_premium, "号,应缴金额\n#1,260", "only what is due");
-  for (const char* total : {"合计：成功1笔 失败1笔", "未缴小计,1人", "合计,2人"})
-    stops(takes_premium, fmt::format("号,姓名\n#1,甲\n{}", total), "--rows use=3");
-  stops(sets_sums, "号,已赔付\n#1,28\n合计,90", "a total");
-  stops(takes_premium, "2025年度保费代扣成功清单\n号\n#1", "line 1: a period");
-  stops(sets_sums, "2025年度期初余额\n号\n#1", "line 1: a period");
-  for (const char* text : {"3月减员名单\n号\n#1", "留任\n号\n#1"})
-    stops(ends, text, "--rows use=1");
-  stops(ends, workbook_of({{sheet_xml("号\n#1"), "name='留任'"}}), "sheet “留任”");
-  stops(sets_sums, workbook_of({{sheet_xml("号\n#1"), "name='万元'"}}), "sheet “万元”");
-  for (const char* rest :
-       {"姓名\n#1,李四（已离职）", "是否个账支付\n#1,是", "备注\n#1,个人账户支付", "备注\n#1,已故",
-        "备注\n#1,已调走", "份数\n#1,0"})
-    expect(import_list(fmt::format("身份证号,{}", rest)), "stops", "column B");
-  const std::string counted = "身份证号,姓名\n#1,甲\n合计,3人";
-  expect(import_list(counted), "stops", "a total");
-  expect(import_list(counted, {.rows = "ignore=3"}), "1");
+TEST_CASE("lists: a row without a number is skipped only if it names nobody") {
+  expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n2,,\n注：另见附件"), "1",
+         "line 4 (title or note “注：另见附件”)");
+  expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n2,乙,"), "1", "line 3: the line lacks");
+  expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n#2,,"), "1", "line 3: the line lacks");
+  expect(read_list(consents, "身份证号,单位\n#1,合计"), "1");
 }
 
-TEST_CASE("tables: an unknown text is shown wherever it stands, and one answer serves") {
-  using enum LineAction::Kind;
-  for (const char* words : {"另有安排", "去了外地", "明年再议"}) {
-    for (std::string list :
-         {"@\n号,姓名\n#1,甲", "单位：某厂,@\n号,姓名\n#1,甲", "填表人：王五 @\n号,姓名\n#1,甲",
-          "填表说明：@的请填写\n号,姓名\n#1,甲", "号,姓名\n#1,李四@", "号,电话\n#1,@",
-          "号,部门\n#1,@", "号,性别\n#1,@", "号,姓名\n#1,甲,@", "号,@\n#1,是", "号,@姓名\n#1,甲",
-          "号,姓名\n#1,甲\n,@\n#2,乙", "号,姓名\n#1,甲\n合计,1人,@", "号,备注\n#1,其一\n#2,@"}) {
-      replace_all(list, "@", words);
-      INFO(list);
-      for (const auto kind : {takes, consents, takes_premium, ends, voids}) {
-        CHECK_THAT(stop_of(kind, list), Catch::Contains(words));
-        CHECK(stop_of(kind, list, {.rows = "unread=ignore"}).empty());
-      }
-      replace_all(list, "号,", "身份证号,");
-      expect(import_list(list), "stops", words);
-      CHECK(import_list(list, {.rows = "unread=ignore"}).insured.starts_with("1"));
-    }
-  }
-  expect(import_list("身份证号,是否参加\n#1,否", {.rows = "unread=ignore"}), "stops", "a status");
-  expect(import_list("身份证号,备注\n#1,换成#2"), "stops", "换成99999919*********");
-  const std::string sheets =
-      workbook_of({{sheet_xml("身份证号\n#1")}, {sheet_xml("甲明年再议"), "name='附言'"}});
-  expect(import_list(sheets), "stops", "sheet 2 附言");
-  expect(import_list(sheets, {.rows = "sheet=use"}), "1");
+TEST_CASE("lists: no column of numbers is guessed") {
+  expect(read_list(consents, "#1,甲\n#2,乙"), "1 2?", "unknown B : 甲|乙");
+  expect(read_list(consents, "#1,甲\n#2,乙", {.columns = "number=A,name=B"}), "1 2");
+  for (const char* list :
+       {"#1,#2", "某人,号\n甲,#1", "监护人身份证号\n#1", "姓名,身份证号（监护人）\n甲,#1"})
+    expect(read_list(consents, list), "stops", "--columns number=C");
+  expect(import_list("身份证号,证件号码\n#1,#2"), "stops", "--columns number=A or number=B");
+  expect(import_list("员工姓名,员工身份证号,被保险人姓名\n甲,#1,乙"), "stops",
+         "two columns with one meaning");
 }
 
-TEST_CASE("tables: a list states the fact, is of this period and is whole") {
-  using enum LineAction::Kind;
-  const auto asks = [](LineAction::Kind kind, std::string list, const char* bad, const char* good) {
-    INFO(list);
-    std::string other = list;
-    replace_all(list, "@", bad);
-    replace_all(other, "@", good);
-    CHECK_FALSE(stop_of(kind, list).empty());
-    CHECK_THAT(stop_of(kind, other), Catch::Equals(""));
-  };
-  asks(takes_premium, "代扣保费@名单\n号\n#1", "", "成功");
-  asks(takes_premium, "号,@金额\n#1,260", "代扣", "实扣");
-  asks(takes_premium, "号,缴费方式\n#1,@", "", "现金");
-  asks(takes_premium, "号,缴费日期\n#1,@-12-20", "2025", "2026");
-  asks(takes_premium, "号,代扣状态\n#1,@", "已授权", "成功");
-  asks(ends, "@\n号\n#1", "全部", "财务部");
-  asks(consents, "号,签字日期\n#1,@.12.1", "2021", "2026");
-  asks(consents, "@年同意授权名单\n号\n#1", "2021", "2027");
-  asks(ends, "@减员名单\n号\n#1", "三月", "1月");
-  asks(ends, "@减员名单\n号\n#1", "202601", "202701");
-  asks(ends, "号,离职原因\n#1,@", "内部换岗", "辞职");
-  asks(insures, "号,姓名\n#1,李四@", "调走", "");
-  asks(insures, "参保名单（共@人）\n号\n#1\n#2", "3", "2");
-  asks(insures, "号,序号\n#1,1\n#2,@", "3", "2");
-  asks(insures, "号,姓名,保费\n#1,甲,100\n合计,,@", "200", "100");
-  asks(insures, "号,姓名\n#1,甲\n合计,@", "2", "1");
-  expect(import_list("身份证号,缴费方式\n#1,现金\n#2,"), "stops", "line 3: an empty cell");
-  expect(import_list("身份证号,姓名\n#1,甲\n保险期间 2027-01-01 至 2027-06-30"), "stops",
-         "a period");
-  expect(import_list("保险期间 2027-01-01 至 2027-12-31\n身份证号,姓名\n#1,甲"), "1");
-}
-
-TEST_CASE("tables: an import heeds notes and plans") {
-  CHECK_FALSE(
-      has_any(import_list("姓名,身份证号\n甲,#1\n负责人：王五,经办人：赵六").said, {"lacks"}));
-  const std::string noted = "参保名单\n姓名,身份证号\n李四,#1\n注：李四已离职，不参保";
-  expect(import_list(noted), "stops", "line 4: a note");
-  expect(import_list(noted, {.rows = "use=4"}), "1", "above the heading 参保名单");
-  expect(import_list("姓名,身份证号\n甲,#1\n二、减员\n注：减员请另表填写"), "stops",
-         "line 4: a note");
-  for (const char* text : {"身份证号,保障计划\n#1,乙", "身份证号,所选\n#1,津贴"})
-    expect(import_list(text), "stops", "--columns class=B");
-  expect(import_list("身份证号,保障计划\n#1,津贴", {.columns = "class=B"}), "1");
+TEST_CASE("tables: one encoding counts for the whole file") {
+  const std::string heading =
+      "\xD0\xD5\xC3\xFB,\xC9\xED\xB7\xDD\xD6\xA4\xBA\xC5\n";  // 姓名,身份证号
+  const std::string name = "\xD0\xBB\xCE\xB0";  // 谢伟, whose GBK is also valid UTF-8
+  const std::string names = "name,number,x\n" + name + ",#1," + name;
+  expect(read_list(consents, names, {.encoding = "GB18030"}), "1?", "谢伟");
+  expect(read_list(consents, "\xEF\xBB\xBF身份证号\n#1", {.encoding = "GB18030"}), "1", "UTF-8");
+  expect(read_list(consents, "name,number\nJosé,#1"), "1", "UTF-8");
+  expect(read_list(consents, "name,number\nJos\xE9,#1"), "stops", "--encoding");
+  expect(read_list(consents, "name,number\nJos\xE9,#1", {.encoding = "ISO-8859-1"}), "1");
+  expect(read_list(consents, heading + "\xFF,#1", {.encoding = "GBK"}), "stops", "line 2");
+  expect(read_list(consents, "#1", {.encoding = "none"}), "stops", "not known");
+  // Far behind the first piece that is read.
+  std::string late = "number,x\n";
+  while (late.size() < 200'000) late += "#1" + std::string(100, ' ') + "\n";
+  const std::string remark =
+      "\xD5\xE2\xCA\xC7\xCE\xD2\xC3\xC7\xB5\xC4\xD2\xBB\xB8\xF6\xC8\xCB";  // 这是我们的一个人
+  const Reading reading = read_list(consents, late + "#2," + remark + remark + "\n#3," + name);
+  CHECK(has_any(reading.said, {"|谢伟"}));
+  late = "身份证号\n";
+  while (late.size() < 400'000) late += "#1" + std::string(100, ' ') + "\n";
+  expect(read_list(consents, late + remark + ",#2"), "stops", "no character of UTF-8");
 }
 
 TEST_CASE("tables: a merged cell counts for all its rows") {
@@ -475,45 +341,49 @@ TEST_CASE("tables: hidden and struck-out rows wait for a choice") {
 TEST_CASE("tables: a title can change what the rows below it mean") {
   const std::string list =
       "一、增员\n姓名,身份证号\n甲,#1\n二、减员\n姓名,身份证号\n乙,#2\n（一）装配车间\n丙,#3";
-  expect(import_list(list), "stops", "lines 6, 8: below the title in line 4 (--rows ignore=6-8");
-  expect(import_list(list, {.rows = "ignore=6-8"}), "1");
+  expect(import_list(list), "1", "line 4; if it changes nothing: --rows use=4");
   expect(import_list(list, {.rows = "use=4"}), "1 2 3");
-  for (const char* text : {"减员名单\n姓名,身份证号\n甲,#1", "减员名单\n#1",
-                           "序号,姓名,身份证号,部门\n减员,,,装配\n1,甲,#1", "#1\n以下待定\n#2",
-                           "序号,姓名,身份证号\n1,甲,#1\n津贴版\n2,乙,#2"}) {
-    expect(import_list(text), "stops", "below the title");
+  expect(read_list(ends, list), "2 3");
+  for (const char* text : {"减员名单\n姓名,身份证号\n甲,#1", "减员名单\n#1", "未授权人员\n#1",
+                           "序号,姓名,身份证号,部门\n减员,,,装配\n1,甲,#1",
+                           "姓名,身份证号\n减员名单（合计1人）\n甲,#1"}) {
+    expect(import_list(text), "", "below a title");
   }
+  expect(read_list(no_consent, "未授权人员\n#1"), "1");
+  expect(read_list(unpaid, "代扣成功名单\n#1"), "");
+  expect(import_list("增减员名单\n姓名,身份证号,增减\n甲,#1,增员"), "1");
   expect(import_list("序号,身份证号\n示例,#1\n1,#2"), "stops", "line 2: an example");
   expect(import_list("身份证号,家长证件号\n#1,#2\n家长证件号,身份证号\n#3,#4"), "stops",
          "another heading");
-  expect(import_list("增减员名单\n序号,姓名,身份证号\n1,甲,#1\n单位盖章：\n2026年12月1日"), "1");
 }
 
 TEST_CASE("tables: nobody is insured in place of another person") {
   const std::string list = "投保人,,被保险人,\n姓名,身份证号,姓名,身份证号\n甲,#1,乙,\n丙,#2,丁,#3";
   expect(import_list(book(list, {"A1:B1", "C1:D1"})), "3", "lacks the insured");
-  expect(import_list(list), "stops", "a heading of two rows");
+  expect(import_list(list), "3", "lacks the insured");
   expect(import_list(list, {.rows = "heading=1-2"}), "3");
-  expect(import_list(list, {.rows = "heading=2"}), "");
+  expect(import_list(list, {.rows = "heading=2"}), "stops", "two columns");
   expect(import_list(book("身份证号,监护人,\n,姓名,身份证号\n#1,甲,#2", {"A1:A2", "B1:C1"})), "1",
          "监护人身份证号 (guardian)");
   expect(import_list(book("增员,,减员,\n姓名,身份证号,姓名,身份证号\n,,乙,#2", {"A1:B1", "C1:D1"})),
-         "stops", "column D");
+         "stops", "two columns");
   expect(import_list("姓名,证件号码,主被保险人证件号码\n乙,,#1\n丙,#2,#1"), "2");
-  expect(import_list("员工姓名,员工证件号,家属姓名,家属证件号\n甲,#1,乙,\n丙,#2,,"), "2");
-  expect(
-      import_list("投保人,某公司,联系人,某\n序号,姓名,身份证号,电话\n1,甲,#1,", {.rows = "use=1"}),
-      "1");
+  expect(import_list("员工姓名,员工证件号,家属姓名,家属证件号\n甲,#1,乙,\n丙,#2,,"), "1 2?",
+         "unknown C 家属姓名: 乙");
+  expect(import_list("投保人,某公司,联系人,某\n序号,姓名,身份证号,电话\n1,甲,#1,",
+                     {.rows = "heading=2"}),
+         "1");
 }
 
 TEST_CASE("tables: no sheet and no formula is passed over") {
   const TestSheet first{sheet_xml("姓名,身份证号\n甲,#1")};
   const std::string two = workbook_of({first, {sheet_xml("乙,#2"), "name='续'"}});
   expect(import_list(two), "stops", "--sheet 1 or --sheet 2");
-  expect(import_list(two, {.sheet = "1"}), "1", "left out: sheet 2 续");
+  expect(import_list(two, {.sheet = "1"}), "1", "sheet 2 续");
   expect(import_list(two, {.columns = "number=B,ignore=A", .sheet = "续"}), "2");
   expect(import_list(two, {.sheet = "3"}), "stops", "no such sheet");
-  expect(import_list(workbook_of({{first.xml, "name='减员'"}})), "stops", "its title");
+  expect(import_list(workbook_of({{first.xml, "name='减员'"}})), "", "the sheet's title");
+  expect(import_list(workbook_of({{first.xml, "name='减员'"}}), {.sheet = "1"}), "1");
   expect(import_list(workbook_of({first, {first.xml, "name='旧' state='hidden'"}})), "1",
          "sheet 2 旧 (hidden)");
   expect(import_list(book("身份证号,生效日期\n#1,<c><f>A1</f></c>\n<c><f>A1</f><v/></c>")), "stops",
@@ -583,8 +453,8 @@ TEST_CASE("tables: units, masks and shared amounts stop") {
 }
 
 TEST_CASE("tables: a broken line of a log costs only itself") {
-  CHECK(rows_or_error("号,b,c\n1,\"x,y\n2,x\",y\n\xFF\n3,x,y,z\n4,\"x\r\ny\",z",
-                      {.is_log = true}) == "fault;2,x,y;fault;fault;4,x\r\ny,z;");
+  CHECK(rows_or_error("号,b,c\n1,\"x,y\n2,x\",y\n3,x,y,z\n4,\"x\r\ny\",z", {.is_log = true}) ==
+        "fault;2,x,y;fault;4,x\r\ny,z;");
 }
 
 TEST_CASE("tables: lines, cells and repeated texts are limited") {
@@ -652,7 +522,7 @@ class RandomList {
     return one_of({"", "\xEF\xBB\xBF"}) + text;
   }
   std::string insured() const { return fmt::to_string(fmt::join(insured_, " ")); }
-  bool has_excluded() const { return insured_.size() < persons_; }
+  bool has_marked_rows() const { return has_marked_rows_; }
   TableChoices choices() const {
     return {.rows = fmt::format("hidden=ignore,struck=ignore,{}=通过", column_letters(order_[3]))};
   }
@@ -686,6 +556,7 @@ class RandomList {
                                              : "status";
       if (how == "status") cells[3] = one_of({"不通过", "再议", "", "0"});
       if (how == "struck") cells[pick(2)].insert(0, "~");
+      has_marked_rows_ = has_marked_rows_ || how == "struck" || how == "hidden";
       add(cells);
       if (how == "hidden") lines_.back().insert(0, "!");
       if (!is_excluded) insured_.push_back(fmt::format("{}+{}", persons_, later));
@@ -699,6 +570,7 @@ class RandomList {
   Cells merged_;
   Cells insured_;
   std::size_t persons_ = 0;
+  bool has_marked_rows_ = false;
 };
 
 TEST_CASE("tables: a known list is read back from random layouts") {
@@ -706,7 +578,7 @@ TEST_CASE("tables: a known list is read back from random layouts") {
     INFO("seed " << seed);
     RandomList list(seed);
     const std::string file = list.file();
-    expect(import_list(file), list.has_excluded() ? "stops" : list.insured());
+    expect(import_list(file), list.has_marked_rows() ? "stops" : list.insured());
     expect(import_list(file, list.choices()), list.insured());
   }
 }

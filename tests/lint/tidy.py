@@ -71,6 +71,7 @@ LIBRARIES = {
     "pugixml": ["fhir", "access_log"],
     "zip.h": ["input"],
     "expat.h": ["input"],
+    "uchardet/": ["input"],
     "xlsxwriter.h": ["input"],
     "fmt/": ["ledger", "net", "vault", "fhir", "input", "node", "sim", "tools"],
 }

@@ -25,6 +25,7 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
 #include "cli/runtime/removed_names.h"
+#include "cli/runtime/sender_commands.h"
 #include "cli/runtime/short_ids.h"
 #include "cli/runtime/task_commands.h"
 #include "cli/runtime/terminal.h"
@@ -44,6 +45,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_token_commands(app, context);
   baolian::cli::add_node_commands(app, context);
   baolian::cli::add_task_commands(app, context);
+  baolian::cli::add_sender_commands(app, context);
   baolian::cli::add_feed_commands(app, context);
   baolian::cli::add_dashboard_command(app, context);
   baolian::cli::add_backup_commands(app, context);

@@ -54,6 +54,7 @@ Result<Columns> Columns::open(std::string_view bytes, const Headings& headings,
   input::TableRules rules{.choices = choices,
                           .limits = {.lines = lines_max, .text_bytes = kFileBytesMax},
                           .is_log = true};
+  rules.choices.encoding = "UTF-8";  // text_of_file() has converted it
   if (is_workbook(bytes)) {
     // All rows stay in memory, and a small workbook can repeat one long text in each.
     rules.limits.lines = std::min(lines_max, 70'000 + bytes.size() / 10);

@@ -5,7 +5,6 @@
 #include "formats/access_log/formats.h"
 #include "formats/access_log/lists.h"
 #include "formats/access_log/log_time.h"
-#include "formats/input/lists/harmless_texts.h"
 #include "formats/input/table_cells.h"
 
 namespace baolian::access_log {
@@ -232,15 +231,33 @@ Line line_of_row(const Columns& table, const SheetRow& row, std::string_view act
   return out;
 }
 
+bool is_about_session(std::string_view action) {
+  bool has_word = false;
+  const auto take = [&](input::Words words) {
+    const auto found = std::ranges::find_if(
+        words, [&](std::string_view word) { return action.starts_with(word); });
+    if (found != words.end()) action.remove_prefix(found->size());
+    return found != words.end();
+  };
+  while (!action.empty()) {
+    if (take({"登录",     "登陆",  "登入",   "登出",  "退出",   "注销",     "用户",
+              "系统",     "单点",  "成功",   "超时",  "锁屏",   "修改密码", "密码修改",
+              "重置密码", "LOGIN", "LOGOUT", "LOGON", "LOGOFF", "USER"})) {
+      has_word = true;
+    } else if (!take({"(", ")", "-", "_", "/", ",", ":", "、", "已", "人员"})) {
+      return false;
+    }
+  }
+  return has_word;
+}
+
 /// A search may find nobody, and a session or a password belongs to no patient.
 bool lacks_patient(const Line& line, const Action& action, std::string_view cell) {
   if (!line.patients.empty() || !line.defect.empty() ||
       is_one_of(action.meaning, {"ignored", "listed"}))
     return false;
   if (!line.time && (action.is_guess || line.login.empty())) return false;
-  return !input::consists_of(normalized(cell),
-                             "登录 登陆 登入 登出 退出 注销 用户 系统 单点 成功 超时 锁屏 修改密码 "
-                             "密码修改 重置密码 LOGIN LOGOUT LOGON LOGOFF USER ");
+  return !is_about_session(normalized(cell));
 }
 
 Result<void> check_columns(const Columns& table) {

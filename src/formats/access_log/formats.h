@@ -18,8 +18,8 @@ Result<Log> read_syslog_stream(std::string_view bytes, const ReadOptions& option
 /// Reads one audit message into the line. Returns its AuditSourceID.
 std::string read_audit_xml(std::string_view xml, std::int16_t utc_offset_minutes, Line& line);
 
-/// Returns: Errc::bad_argument.
-Result<std::string> text_of_file(std::string_view bytes);
+/// In UTF-8. `encoding`: as the user named it. Returns: Errc::bad_argument.
+Result<std::string> text_of_file(std::string_view bytes, std::string_view encoding);
 /// Sets time and event, and checks the limits. `content` counts for a line without a number.
 void finish_line(Line& line, std::string_view time, std::int16_t utc_offset_minutes,
                  const Hash& content);

@@ -20,9 +20,10 @@ const std::vector<std::string> kNumberHeadings = {"NUMBER", "PERSON", "身份证
                                                   "证件号码"};
 
 /// The result points into one of the arguments.
-Result<std::string_view> table_of_file(std::string_view bytes, std::string& text) {
+Result<std::string_view> table_of_file(std::string_view bytes, const input::TableChoices& choices,
+                                       std::string& text) {
   if (is_workbook(bytes)) return bytes;
-  TRY(text, text_of_file(bytes));
+  TRY(text, text_of_file(bytes, choices.encoding));
   return std::string_view(text);
 }
 
@@ -247,7 +248,7 @@ Result<PatientList> read_patients(std::string_view bytes, const std::vector<std:
                              {"issuer", {"ISSUER", "编号来源"}},
                              {"number", kNumberHeadings}};
   std::string text;
-  TRY(const std::string_view file, table_of_file(bytes, text));
+  TRY(const std::string_view file, table_of_file(bytes, choices, text));
   TRY(Columns table,
       Columns::open(file, headings, choices, check_patient_columns, kPatientLinesMax));
   PatientList out;
@@ -299,7 +300,7 @@ Result<StaffList> read_staff(std::string_view bytes, std::int16_t utc_offset_min
       {"department", {"DEPARTMENT", "科室"}}, {"number", kNumberHeadings},
       {"since", {"SINCE", "接手日期"}},       {"login", {"LOGIN", "LOGINS", "登录名", "工号"}}};
   std::string text;
-  TRY(const std::string_view file, table_of_file(bytes, text));
+  TRY(const std::string_view file, table_of_file(bytes, choices, text));
   TRY(Columns table, Columns::open(file, headings, choices, check_staff_columns, kLoginsMax));
   std::vector<StaffLogin> out;
   std::map<std::pair<std::string, std::optional<TimeMs>>, std::string> owners;
@@ -357,7 +358,7 @@ Result<VisitList> read_visits(std::string_view bytes, std::int16_t utc_offset_mi
         "开始日期"}},
       {"to", {"TO", "出院日期", "出院时间", "结束日期"}}};
   std::string text;
-  TRY(const std::string_view file, table_of_file(bytes, text));
+  TRY(const std::string_view file, table_of_file(bytes, choices, text));
   TRY(Columns table, Columns::open(file, headings, choices, check_visit_columns, kLinesMax));
   TRY(const input::RowChoices chosen, input::RowChoices::read(choices.rows));
   const std::vector<VisitStatusColumn> statuses = use_visit_statuses(table, chosen);

@@ -6,6 +6,7 @@
 #include "formats/fhir/fhir_xml.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/text_encoding.h"
+#include "formats/input/table_text.h"
 
 namespace baolian::access_log {
 namespace {
@@ -21,16 +22,18 @@ Result<Log> read_any_format(std::string_view bytes, const ReadOptions& options) 
   // and UTF-16 has that byte in other characters.
   if (bytes.substr(0, 1024).find_first_of(std::string_view("{[<\0", 4)) == std::string_view::npos)
     TRY(check_line_count(count_of(bytes, "\n")));
-  TRY(const std::string text, text_of_file(bytes));
+  TRY(const std::string text, text_of_file(bytes, options.table.encoding));
   const std::string_view start = without_leading(text, kBlanks);
   if (start.empty()) return Log{};
-  if (is_syslog(start)) return read_syslog_stream(start, options);
+  ReadOptions converted = options;
+  converted.table.encoding = fhir::kUtf8;
+  if (is_syslog(start)) return read_syslog_stream(start, converted);
   if (start[0] == '{' || start[0] == '[') return read_fhir_log(text, options);
   if (start[0] != '<') {
     // A file of rsyslog has a time where a message has "<85>".
     auto table = read_csv_log(text, options);
     const bool is_other = !table && table.error().context.starts_with("no heading");
-    if (is_other && has_text(start, "AuditMessage>")) return read_syslog_stream(start, options);
+    if (is_other && has_text(start, "AuditMessage>")) return read_syslog_stream(start, converted);
     if (!table && has_text(start, "\"resourceType\"") && has_text(start, "\"AuditEvent\"") &&
         (is_other || start[0] == '#' || start[0] == '/')) {
       return fail(Errc::bad_argument,
@@ -61,8 +64,9 @@ bool is_workbook(std::string_view bytes) {
   return bytes.starts_with("PK\x03\x04") || bytes.starts_with("\xD0\xCF\x11\xE0");
 }
 
-Result<std::string> text_of_file(std::string_view bytes) {
-  auto text = fhir::to_utf8(bytes);
+Result<std::string> text_of_file(std::string_view bytes, std::string_view encoding) {
+  const bool is_table = without_leading(bytes, kBlanks).find_first_of("{[<") != 0;
+  auto text = is_table ? input::table_in_utf8(bytes, encoding) : fhir::to_utf8(bytes, encoding);
   if (!text) return fail(Errc::bad_argument, text.error().context);
   return text;
 }

@@ -122,7 +122,7 @@ struct ReadOptions {
   /// Further headings and words: "账号=reader", "审核=changed", "0=failed".
   std::vector<std::string> columns{};
   bool keeps_unreadable_file = false;  ///< the caller counts its lines, and calls check_readable()
-  input::TableChoices table{};         ///< its `columns` may have such words too
+  input::TableChoices table{};  ///< `columns` may have such words; `encoding` is of any format
 };
 
 bool is_workbook(std::string_view bytes);
@@ -145,6 +145,10 @@ std::vector<std::string> split_log(const Log& log, std::size_t bytes);
 /// ends with its XML, a line end, NUL or the stream. nullopt: none is complete yet. Returns:
 /// Errc::bad_argument.
 Result<std::optional<std::string_view>> take_syslog_message(std::string_view& stream, bool is_end);
-Line read_syslog_message(std::string_view bytes, std::int16_t utc_offset_minutes);
+/// `encoding`: empty for UTF-8.
+Line read_syslog_message(std::string_view bytes, std::int16_t utc_offset_minutes,
+                         std::string_view encoding = {});
+/// The host in the header of a message; "-" if it names none.
+std::string syslog_host(std::string_view bytes);
 
 }  // namespace baolian::access_log

@@ -3,6 +3,7 @@
 
 #include "formats/access_log/formats.h"
 #include "formats/access_log/log_time.h"
+#include "formats/fhir/text_encoding.h"
 
 namespace baolian::access_log {
 namespace {
@@ -107,12 +108,20 @@ Result<std::optional<std::string_view>> take_syslog_message(std::string_view& st
   return Message(out);
 }
 
-Line read_syslog_message(std::string_view bytes, std::int16_t utc_offset_minutes) {
+std::string syslog_host(std::string_view bytes) {
+  const std::string sender = is_syslog(bytes) ? origin_of_header(bytes, 0).sender : "";
+  const std::string host = sender.substr(0, sender.find(' '));
+  return host.empty() || !is_utf8(host) ? "-" : host;
+}
+
+Line read_syslog_message(std::string_view bytes, std::int16_t utc_offset_minutes,
+                         std::string_view encoding) {
   Line out;
-  auto converted = text_of_file(bytes);
+  auto converted = fhir::to_utf8(bytes, encoding);
   if (!converted) {
     out.text = bytes;
-    out.defect = "it is neither in UTF-8 nor in GB18030";
+    out.defect = "it is not in " + std::string(encoding.empty() ? fhir::kUtf8 : encoding) +
+                 "; name its encoding, as in --encoding GB18030";
     return out;
   }
   out.text = *std::move(converted);
@@ -152,7 +161,9 @@ Result<Log> read_syslog_stream(std::string_view bytes, const ReadOptions& option
   }
   Log out{.format = Format::atna, .is_syslog = true};
   for (const std::string_view message : messages) {
-    if (!add_line(out, read_syslog_message(message, options.utc_offset_minutes))) break;
+    if (!add_line(out,
+                  read_syslog_message(message, options.utc_offset_minutes, options.table.encoding)))
+      break;
   }
   return out;
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <utility>
 
 #include "core/bytes.h"
@@ -12,8 +13,6 @@
 
 namespace baolian::fhir {
 namespace {
-
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80; }
 
@@ -33,88 +32,20 @@ std::string_view looks_like(std::string_view bytes) {
   return {};
 }
 
-Result<std::string> converted(std::string_view bytes, const char* encoding) {
-  const Error unreadable = fail(Errc::bad_json, "the file is neither UTF-8 nor " +
-                                                    std::string(encoding) + "; save it as UTF-8");
-  std::string rest(bytes);
-  std::string out = Converter(encoding).take(rest);
-  if (!rest.empty()) return unreadable;
-  if (out.starts_with(kByteOrderMark)) out.erase(0, kByteOrderMark.size());
-  return out;
-}
-
-/// Recognizes UTF-16 without byte-order mark by the zero byte of an ASCII character at the start.
-/// Returns null for other texts.
-const char* unmarked_utf16(std::string_view bytes) {
-  if (bytes.size() < 2 || (bytes[0] == '\0') == (bytes[1] == '\0')) return nullptr;
-  return bytes[0] == '\0' ? "UTF-16BE" : "UTF-16LE";
-}
-
-/// The encoding in an XML declaration such as `<?xml version="1.0" encoding="GBK"?>`, in capitals;
-/// empty if there is none.
-std::string declared_encoding(std::string_view bytes) {
-  if (!bytes.starts_with("<?xml")) return {};
-  const std::string_view declaration = bytes.substr(0, std::min(bytes.find("?>"), bytes.size()));
-  constexpr std::string_view kName = "encoding";
-  const std::size_t name = declaration.find(kName);
-  if (name == std::string_view::npos) return {};
-  const std::size_t begin = declaration.find_first_of("\"'", name);
-  if (begin == std::string_view::npos) return {};
-  const std::size_t end = declaration.find(declaration[begin], begin + 1);
-  if (end == std::string_view::npos) return {};
-  std::string out(declaration.substr(begin + 1, end - begin - 1));
-  for (char& c : out) {
-    if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
-  }
-  return out;
-}
-
-/// Whether all characters beyond ASCII are in GB2312, the common part of GB18030.
-bool is_gb2312(std::string_view bytes) {
-  for (std::size_t i = 0; i < bytes.size(); ++i) {
-    const auto lead = static_cast<unsigned char>(bytes[i]);
-    if (lead < 0x80) continue;
-    const unsigned next = ++i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0U;
-    if (lead < 0xA1 || lead > 0xF7 || next < 0xA1 || next > 0xFE) return false;
-  }
-  return true;
-}
-
-/// Whether valid UTF-8 is more likely Chinese: the bytes of 住院 are a Hebrew and a Cyrillic
-/// letter. Latin and Greek letters are taken as they are.
-bool is_utf8_by_chance(std::string_view utf8) {
-  const auto is_foreign = [](char c) {
-    const auto lead = static_cast<unsigned char>(c);
-    return lead > 0xC5 && lead != 0xCE && lead != 0xCF;
-  };
-  return !has_three_bytes(utf8) && is_gb2312(utf8) && std::ranges::any_of(utf8, is_foreign);
-}
-
-/// Whether the bytes are probably Chinese text in GB18030: most characters are pairs of high bytes.
-/// Damaged UTF-8 must not be mistaken for it; there most sequences are still valid UTF-8.
-bool may_be_gb18030(std::string_view bytes) {
-  std::size_t whole_utf8 = 0;
-  std::size_t high_pairs = 0;
-  std::size_t other_pairs = 0;
-  for (std::size_t i = 0; i < bytes.size(); ++i) {
-    const auto lead = static_cast<unsigned char>(bytes[i]);
-    if (lead < 0x80) continue;
-    const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
-    if (is_utf8(bytes.substr(i, length))) {
-      ++whole_utf8;
-      i += length - 1;
-      continue;
-    }
-    const unsigned next = i + 1 < bytes.size() ? static_cast<unsigned char>(bytes[i + 1]) : 0U;
-    if (next >= '0' && next <= '9') {
-      i += 3;  // a character of four bytes, which only GB18030 has
-      continue;
-    }
-    ++(next >= 0x80 ? high_pairs : other_pairs);
-    ++i;
-  }
-  // In Big5 and Shift JIS about 40 % of the pairs end with a low byte.
-  return high_pairs > 3 * other_pairs && high_pairs > whole_utf8;
+/// From `<?xml version="1.0" encoding="GBK"?>`, also behind the header of a syslog message. Empty
+/// for other declarations, or if the text has Chinese in UTF-8: programs that convert a file leave
+/// its declaration as it was.
+std::string_view declared_encoding(std::string_view bytes) {
+  std::string_view text = bytes.substr(0, 1024);
+  const std::size_t begin = text.find("<?xml");
+  if (begin >= text.find('{')) return {};
+  text = text.substr(begin, text.find("?>", begin) - begin);
+  const std::size_t quote = text.find_first_of("\"'", text.find("encoding"));
+  if (quote == std::string_view::npos) return {};
+  text = text.substr(quote + 1, text.find(text[quote], quote + 1) - quote - 1);
+  const auto begins_three_bytes = [](char c) { return static_cast<unsigned char>(c) >= 0xE0; };
+  if (is_utf8(bytes) && std::ranges::any_of(bytes, begins_three_bytes)) return {};
+  return normalized(text).starts_with("GB") ? "GB18030" : "";
 }
 
 /// The character that includes the byte at `offset`.
@@ -123,14 +54,6 @@ std::string_view character_at(std::string_view text, std::size_t offset) {
   std::size_t length = 1;
   while (offset + length < text.size() && is_continuation(text[offset + length])) ++length;
   return text.substr(offset, length);
-}
-
-std::size_t first_wrong_byte(std::string_view text) {
-  std::size_t good = 0;
-  while (good < text.size() && is_utf8(character_at(text, good))) {
-    good += character_at(text, good).size();
-  }
-  return good;
 }
 
 /// The sign of JSON that a Chinese keyboard or a word processor replaced by this character; empty
@@ -164,7 +87,8 @@ constexpr std::array<std::pair<char32_t, char32_t>, 20> kInvisible{
 
 }  // namespace
 
-Converter::Converter(const char* from) : handle_(iconv_open("UTF-8", from)) {}
+Converter::Converter(std::string_view from)
+    : handle_(iconv_open("UTF-8", std::string(from).c_str())) {}
 
 Converter::~Converter() {
   if (handle_ != iconv_t(-1)) iconv_close(handle_);
@@ -172,7 +96,7 @@ Converter::~Converter() {
 
 std::string Converter::take(std::string& bytes) const {
   if (handle_ == iconv_t(-1)) return {};
-  std::string out(bytes.size() * 2, '\0');  // two bytes become three at most
+  std::string out(bytes.size() * 3, '\0');  // one byte becomes three at most
   char* from = bytes.data();
   std::size_t from_left = bytes.size();
   char* to = out.data();
@@ -183,40 +107,60 @@ std::string Converter::take(std::string& bytes) const {
   return out;
 }
 
-bool has_three_bytes(std::string_view utf8) {
-  return std::any_of(utf8.begin(), utf8.end(),
-                     [](char c) { return static_cast<unsigned char>(c) >= 0xE0; });
+Result<void> check_encoding(std::string_view name) {
+  const auto is_plain = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '-' || c == '_';
+  };
+  if (!name.empty() && std::ranges::all_of(name, is_plain)) {
+    if (const iconv_t handle = iconv_open("UTF-8", std::string(name).c_str());
+        handle != iconv_t(-1)) {
+      iconv_close(handle);
+      return ok();
+    }
+  }
+  return fail(Errc::bad_argument,
+              "this encoding is not known; --encoding takes names such as GB18030 and UTF-16LE");
 }
 
-Result<std::string> to_utf8(std::string_view bytes) {
+std::string_view take_byte_order_mark(std::string_view& bytes) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kMarks{{
+      {"\xEF\xBB\xBF", kUtf8},
+      {"\xFF\xFE", "UTF-16LE"},
+      {"\xFE\xFF", "UTF-16BE"},
+      {"\x84\x31\x95\x33", "GB18030"},
+  }};
+  for (const auto& [mark, encoding] : kMarks) {
+    if (!bytes.starts_with(mark)) continue;
+    bytes.remove_prefix(mark.size());
+    return encoding;
+  }
+  return {};
+}
+
+Result<std::string> to_utf8(std::string_view bytes, std::string_view encoding) {
   if (bytes.find_first_not_of(" \t\r\n") == std::string_view::npos) {
     return fail(Errc::bad_json, "the file is empty");
   }
   if (const std::string_view kind = looks_like(bytes); !kind.empty()) {
     return fail(Errc::bad_json, "the file is no JSON text: " + std::string(kind));
   }
-  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
-    return converted(bytes, "UTF-16");
-  }
-  if (const char* encoding = unmarked_utf16(bytes)) return converted(bytes, encoding);
-  const std::string declared = declared_encoding(bytes);
-  const bool is_chinese = declared == "GB18030" || declared == "GBK" || declared == "GB2312";
-  const bool is_misread =
-      is_chinese ? !has_three_bytes(bytes) : declared.empty() && is_utf8_by_chance(bytes);
-  if (is_utf8(bytes) && !is_misread) {
-    if (bytes.starts_with(kByteOrderMark)) bytes.remove_prefix(kByteOrderMark.size());
-    return std::string(bytes);
-  }
-  if (!declared.empty() && declared != "UTF-8" && !is_chinese) {
+  if (const std::string_view marked = take_byte_order_mark(bytes); !marked.empty())
+    encoding = marked;
+  if (encoding.empty() && bytes.size() > 1 && (bytes[0] == '\0') != (bytes[1] == '\0')) {
     return fail(Errc::bad_json,
-                "the XML is in another encoding than UTF-8, UTF-16 or GB18030; save it as UTF-8");
+                fmt::format("the file begins as UTF-16 without its mark does; {}", kNameEncoding));
   }
-  if (is_chinese || is_gb2312(bytes) || may_be_gb18030(bytes)) return converted(bytes, "GB18030");
-  const std::size_t wrong = first_wrong_byte(bytes);
+  if (encoding.empty()) encoding = declared_encoding(bytes);
+  if (encoding.empty()) encoding = kUtf8;
+  if (encoding == kUtf8 && is_utf8(bytes)) return std::string(bytes);
+  TRY(check_encoding(encoding));
+  std::string rest(bytes);
+  std::string out = Converter(encoding).take(rest);
+  if (rest.empty() && is_utf8(out)) return out;
   return fail(Errc::bad_json,
-              "the file is damaged: the byte at " + place_in_text(bytes, wrong) +
-                  " belongs to no character of UTF-8; if it is in another encoding, save it "
-                  "as UTF-8");
+              fmt::format("the byte at {} belongs to no character of {}, so the file is damaged or "
+                          "in another encoding; {}",
+                          place_in_text(out, out.size()), encoding, kNameEncoding));
 }
 
 std::string place_in_text(std::string_view text, std::size_t offset) {

@@ -9,10 +9,11 @@
 
 namespace baolian::fhir {
 
-/// Converts a stream of UTF-16 or GB18030 to UTF-8.
+/// Converts a stream to UTF-8, with iconv.
 class Converter {
  public:
-  explicit Converter(const char* from);
+  /// Requires: check_encoding(from).
+  explicit Converter(std::string_view from);
   ~Converter();
   Converter(const Converter&) = delete;
   Converter& operator=(const Converter&) = delete;
@@ -24,15 +25,21 @@ class Converter {
   void* handle_;
 };
 
-/// Converts text in UTF-8 or UTF-16, with or without byte-order mark, or in GB18030, which includes
-/// GBK. An XML declaration determines the encoding, unless the file is valid UTF-8 in spite of it.
-/// Returns: Errc::bad_json for an empty file, for a file that is not text (the error names its
-/// probable format), and for bytes that fit none of these encodings.
-Result<std::string> to_utf8(std::string_view bytes);
+inline constexpr std::string_view kUtf8 = "UTF-8";
+/// The end of each message about a file in another encoding.
+inline constexpr std::string_view kNameEncoding =
+    "save it as UTF-8, or for a table, bill or log name its encoding, as in --encoding GB18030";
 
-/// A short text in GB18030 can happen to be valid UTF-8, but then it has only sequences of two
-/// bytes. Chinese characters in UTF-8 have three.
-bool has_three_bytes(std::string_view utf8);
+/// Returns: Errc::bad_argument for a name that iconv does not know.
+Result<void> check_encoding(std::string_view name);
+/// Removes a byte-order mark from the front, and returns its encoding; empty if there is none.
+std::string_view take_byte_order_mark(std::string_view& bytes);
+
+/// Converts a whole file. Its encoding is that of its byte-order mark, or else `encoding`, or else
+/// GB18030 if its XML declaration says so, or else UTF-8. No second one is tried.
+/// Returns: Errc::bad_json for an empty file, for a file that is not text (the error names its
+/// probable format), and for a wrong byte; as check_encoding().
+Result<std::string> to_utf8(std::string_view bytes, std::string_view encoding = {});
 
 /// The place of the character at this byte, such as "line 12, column 5". Both count from 1.
 /// Requires: text in UTF-8.

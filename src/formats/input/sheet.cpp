@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/normalized_text.h"
+#include "formats/fhir/text_encoding.h"
 #include "formats/input/row_sources.h"
 #include "formats/input/table_cells.h"
 
@@ -198,17 +199,16 @@ Result<Sheet> Sheet::of_bytes(std::string_view bytes, const std::string& name,
 Result<Sheet> Sheet::of_file(std::FILE* file, std::size_t size, const std::string& name,
                              const IsHeading& is_heading, const TableRules& rules) {
   OpenFile opened(file);
+  if (!rules.choices.encoding.empty()) TRY(fhir::check_encoding(rules.choices.encoding));
   TRY(std::vector<NamedColumn> named, read_named_columns(rules.choices.columns, rules.meanings));
   TRY(std::vector<WorkbookSheet> sheets, sheets_in_file(std::move(opened), size, name, rules));
-  TableRules own = rules;
-  if (!own.judge_title) own.judge_title = fit_of_title;
-  TRY(Sheet out, best_of(sheets, name, is_heading, own));
+  TRY(Sheet out, best_of(sheets, name, is_heading, rules));
   if (out.chosen_.heading.first != 0 && !out.heading_) {
     return fail(Errc::bad_argument, fmt::format("{}: the heading must be one of its first {} rows",
                                                 name, kRowsAboveHeading));
   }
   out.name_ = name;
-  out.rules_ = std::move(own);
+  out.rules_ = rules;
   out.named_ = std::move(named);
   out.join_heading();
   TableNotes& notes = out.notes_;
@@ -255,11 +255,9 @@ Result<Sheet> Sheet::best_of(std::vector<WorkbookSheet>& sheets, const std::stri
         "{} and {}: both have such a table (read one at a time: --sheet {} or --sheet {})",
         label(best), label(i), best + 1, i + 1));
   }
-  const std::string title = normalized(sheets[best].title);
-  // With a neutral word before it, a short title cannot pass for a person's name.
-  if (!named && !rules.is_log &&
-      (rules.judge_title(title) == Fit::contrary ||
-       rules.judge_title("工作表" + title) == Fit::contrary)) {
+  if (!named) out.title_ = sheets[best].title;
+  if (!rules.is_log && !rules.knows_heading &&
+      fit_of_title(normalized(out.title_)) == Fit::contrary) {
     doubts.push_back(
         fmt::format("{}: its title says something else (to read it all the same: --sheet {})",
                     label(best), best + 1));
@@ -306,6 +304,9 @@ void Sheet::join_heading() {
       are_one_heading(lower, ahead_.front(), /*is_upper_known=*/true)) {
     above_.push_back(std::exchange(lower, std::move(ahead_.front())));
     ahead_.pop_front();
+    if (rules_.knows_heading) return join_known_headings(/*is_one_heading=*/true);
+  } else if (rules_.knows_heading) {
+    return join_known_headings(is_named);
   } else if (!is_named &&
              (above_.empty() || !are_one_heading(above_.back(), lower, /*is_upper_known=*/false))) {
     return;
@@ -329,6 +330,28 @@ void Sheet::join_heading() {
       if (!is_named && upper.marks.from_left.empty()) unresolved_.push_back(i);
     }
   }
+}
+
+void Sheet::join_known_headings(bool is_one_heading) {
+  if (above_.empty()) return;
+  SheetRow& upper = above_.back();
+  std::vector<std::string>& titles = heading_->cells;
+  const std::vector<std::string> lower = titles;
+  if (!upper.is_blank()) titles.resize(std::max(titles.size(), upper.cells.size()));
+  const std::vector<std::size_t> groups = upper_columns(upper, titles.size());
+  for (std::size_t i = 0; i < titles.size(); ++i) {
+    const std::string joined = std::string(upper.cell(groups[i])) + titles[i];
+    if (titles[i].empty()) {
+      if (is_one_heading || rules_.knows_heading(upper.cell(i))) titles[i] = upper.cell(i);
+    } else if (joined != titles[i] && rules_.knows_heading(joined)) {
+      titles[i] = joined;
+      is_one_heading = true;
+    }
+  }
+  while (titles.size() > lower.size() && titles.back().empty()) titles.pop_back();
+  if (!is_one_heading) return;
+  upper.is_data = false;
+  heading_rows_ = {upper.cells, lower};
 }
 
 std::vector<std::size_t> Sheet::use(std::string_view meaning, std::vector<std::size_t> found,

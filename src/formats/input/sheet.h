@@ -1,5 +1,5 @@
-/// The one reader of tables as people save them: text with commas, semicolons, tabs or bars in
-/// UTF-8, UTF-16 or GB18030, or a workbook (.xlsx). The content tells which, not the file's name.
+/// The one reader of tables as people save them: text with commas, semicolons, tabs or bars
+/// (table_text.h has the encodings), or a workbook (.xlsx). The content tells which, not the name.
 /// Each sheet, column and row is used, or named as left out, or stops the command.
 ///
 ///   TRY(Sheet sheet, Sheet::open(path, is_heading, {.choices = choices, .meanings = {"total"}}));
@@ -72,10 +72,11 @@ struct TableRules {
   std::vector<std::string_view> meanings{};  ///< that `choices.columns` may name
   TableLimits limits{};
   /// A program wrote it line by line. It has no titles of sections, totals or examples; a line that
-  /// is too long or no text is a row with a fault; NUL is padding; cells keep their inner spaces.
+  /// is too long is a row with a fault; NUL is padding; cells keep their inner spaces.
   bool is_log = false;
-  /// Judges a normalized title of the sheet or of a section. Default: fit_of_title().
-  std::function<Fit(std::string_view title)> judge_title{};
+  /// Set for a list of persons. Two rows of a heading are joined where that gives a known one, and
+  /// the caller judges titles.
+  std::function<bool(std::string_view heading)> knows_heading{};
 };
 
 /// Where rows come from: text_rows.cpp or workbook_rows.cpp.
@@ -87,6 +88,7 @@ class RowSource {
   virtual bool take_heading(SheetRow& row, const IsHeading& is_heading) {
     return is_heading(row.cells);
   }
+  virtual std::string encoding() const { return "xlsx"; }
   virtual unsigned percent_read() const = 0;
 };
 
@@ -115,6 +117,11 @@ class Sheet {
   std::vector<std::size_t> use(std::string_view meaning, std::vector<std::size_t> found,
                                Holds holds = Holds::text);
   const std::string& name() const { return name_; }
+  /// Of a workbook's sheet that the user did not choose.
+  const std::string& title() const { return title_; }
+  /// Final only after the last row.
+  std::string encoding() const { return rows_->encoding(); }
+  const RowChoices& chosen() const { return chosen_; }
   TableNotes& notes() { return notes_; }
   const TableNotes& notes() const { return notes_; }
 
@@ -122,6 +129,8 @@ class Sheet {
   /// the rows on which it acts to TableNotes::look_at(). Returns: as open(); at the end as
   /// TableNotes::check().
   Result<std::optional<SheetRow>> next();
+  /// The same, but the caller calls TableNotes::check() at the end.
+  Result<std::optional<SheetRow>> next_unchecked();
   /// The next row with data or a fault, after TableNotes::look_at(). Returns: as next().
   Result<std::optional<SheetRow>> next_data();
   unsigned percent_read() const { return rows_->percent_read(); }  ///< 0 if it is not known
@@ -134,6 +143,7 @@ class Sheet {
                                const IsHeading& is_heading, const TableRules& rules);
   Result<void> find_heading(const IsHeading& is_heading);
   void join_heading();
+  void join_known_headings(bool is_one_heading);
   bool is_continued_by(const std::vector<std::string>& shapes) const;
   // sheet_rows.cpp: what each row is
   void judge_heading();
@@ -144,6 +154,7 @@ class Sheet {
   bool is_read(std::size_t column) const;
 
   std::string name_;
+  std::string title_;
   TableRules rules_;
   std::vector<NamedColumn> named_;
   RowChoices chosen_;
@@ -160,6 +171,9 @@ class Sheet {
   std::size_t cells_ = 0;
   std::size_t text_bytes_ = 0;
 };
+
+/// Opens one file, as often as it is called.
+using OpenTable = std::function<Result<Sheet>(const IsHeading&, const TableRules&)>;
 
 inline constexpr int kChinaMinutes = 480;
 /// Days since 1970-01-01, negative before it, from 2027-01-01, 2027/1/1, 2027.1.1, 2027年1月1日,

@@ -156,14 +156,10 @@ void Sheet::judge_heading() {
   }
   for (const SheetRow& row : above_) {
     if (row.is_blank()) continue;
-    if (row.is_data)
+    if (row.is_data && !rules_.knows_heading)
       notes_.leave_out(row.line, "above the heading" + (rules_.is_log ? "" : quoted_title(row)));
     if (rules_.is_log || chosen_.of_line(row.line) != RowChoice::ask) continue;
-    const std::string title = title_in(row);
-    // With a neutral word before it, a short title cannot pass for a person's name.
-    if (rules_.judge_title(title) == Fit::contrary ||
-        (row.is_data && !has_any(title, {":"}) &&
-         rules_.judge_title("工作表" + title) == Fit::contrary))
+    if (!rules_.knows_heading && fit_of_title(title_in(row)) == Fit::contrary)
       open_title_ = row.line;
     if (has_amounts && has_other_unit(row)) doubt_unit(notes_, row.line);
   }
@@ -177,7 +173,7 @@ bool Sheet::is_section_title(const SheetRow& row) {
   if (own.size() > 1 &&
       !starts_with_any(
           first,
-          {"注:", "备注:", "说明:"})) {  // "二 | 减员", "减员 | 3人", "减员名单 | 3月 | 装配车间"
+          {"注:", "备注:", "说明:"})) {  // "二 | 作废", "作废 | 3人", "作废名单 | 3月 | 装配车间"
     const std::string& second = row.cells[own[1]];
     const bool is_count = second.ends_with("人") && longest_run_of_digits(second) > 0;
     const bool is_pair =
@@ -185,12 +181,11 @@ bool Sheet::is_section_title(const SheetRow& row) {
     const bool may_be_title = notes_.title(own[0]) == "序号" ||
                               ends_with_any(first, {"名单", "人员"}) ||
                               starts_with_any(first, {"一、", "二、", "三、"});
-    if (!is_pair &&
-        (!may_be_title || says_example(first) || rules_.judge_title(first) == Fit::neutral))
+    if (!is_pair && (!may_be_title || says_example(first) || fit_of_title(first) == Fit::neutral))
       return false;
   }
   const std::string title = title_in(row);
-  const Fit fit = rules_.judge_title(title);
+  const Fit fit = fit_of_title(title);
   const auto is_same = [&](const SheetRow& above) { return has_cells(row, above.cells); };
   const bool is_repeated = std::ranges::any_of(above_, is_same);
   if (fit == Fit::contrary && !is_repeated && is_note(title) &&
@@ -320,7 +315,7 @@ bool Sheet::has_data(const SheetRow& row) {
       doubt_unit(notes_, row.line);
       return false;
     }
-    if (is_whole && is_section_title(row)) {
+    if (is_whole && !rules_.knows_heading && is_section_title(row)) {
       const bool quotes = notes_.lines_left_out_.size() < kTitlesQuoted;
       return left_out("title or note" + (quotes ? quoted_title(row) : ""));
     }
@@ -331,7 +326,7 @@ bool Sheet::has_data(const SheetRow& row) {
   return true;
 }
 
-Result<std::optional<SheetRow>> Sheet::next() {
+Result<std::optional<SheetRow>> Sheet::next_unchecked() {
   if (!std::exchange(has_begun_, true)) judge_heading();
   std::optional<SheetRow> row;
   if (ahead_.empty()) {
@@ -340,15 +335,18 @@ Result<std::optional<SheetRow>> Sheet::next() {
     row = std::move(ahead_.front());
     ahead_.pop_front();
   }
-  if (!row) {
-    TRY(notes_.check());
-    return row;
-  }
+  if (!row) return row;
   // A short row costs its reader as much as one that is as wide as the heading.
   if (!row->is_blank()) cells_ += std::max(row->cells.size(), notes_.titles_.size());
   for (const std::string& cell : row->cells) text_bytes_ += cell.size();
   TRY(check_limits(name_, {row->line, cells_, text_bytes_}, rules_.limits));
   row->is_data = has_data(*row);
+  return row;
+}
+
+Result<std::optional<SheetRow>> Sheet::next() {
+  TRY(std::optional<SheetRow> row, next_unchecked());
+  if (!row) TRY(notes_.check());
   return row;
 }
 

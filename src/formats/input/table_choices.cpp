@@ -77,10 +77,6 @@ Result<RowChoices> RowChoices::read(std::string_view rows) {
       (name == "HIDDEN" ? out.hidden : out.struck) = value == "USE" ? Choice::use : Choice::ignore;
     } else if ((name == "USE" || name == "IGNORE") && range) {
       (name == "USE" ? out.used : out.ignored).push_back(*range);
-    } else if (name == "UNREAD" && value == "IGNORE") {
-      out.ignores_unread = true;
-    } else if (name == "SHEET" && value == "USE") {
-      out.used.emplace_back();
     } else if (name == "HEADING" && range && range->last - range->first <= 1) {
       out.heading = *range;
     } else if (const auto column = column_of(name); column && name != "USE") {

@@ -17,6 +17,8 @@ struct TableChoices {
   std::string columns{};  ///< "number=C,class=-,ignore=D"
   std::string rows{};     ///< "D=成功,ignore=5-9,use=4,hidden=ignore,struck=use,heading=2-3"
   std::string sheet{};    ///< its title, or its number from 1
+  std::string encoding{};
+  std::string sender{};  ///< whose saved choices are still to be added (node/runtime/senders)
 };
 
 struct NamedColumn {
@@ -36,9 +38,8 @@ struct RowChoices {
   enum class Choice : std::uint8_t { ask, use, ignore };
   Choice hidden = Choice::ask;
   Choice struck = Choice::ask;
-  bool ignores_unread = false;    ///< the answer to all questions of TableNotes
-  LineRange heading{};            ///< 0: it is searched
-  std::vector<LineRange> used{};  ///< line 0: the titles of the sheets
+  LineRange heading{};  ///< 0: it is searched
+  std::vector<LineRange> used{};
   std::vector<LineRange> ignored{};
   /// By column: only rows with one of these normalized texts count.
   std::map<std::size_t, std::vector<std::string>> only{};

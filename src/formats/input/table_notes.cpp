@@ -21,34 +21,7 @@ std::string range_text(const LineRange& range) {
                                    : fmt::format("{}-{}", range.first, range.last);
 }
 
-constexpr std::string_view kInDoubt = "the table may mean something else than is read";
-constexpr std::string_view kOnlyQuestions =
-    "nothing was sent (if none of this matters: --rows unread=ignore)";
-
-/// Without the numbers of persons, and without what would pass for a part of the message.
-std::string quoted_cell(std::string_view cell) {
-  constexpr std::size_t kQuotedBytes = 240;
-  constexpr std::size_t kDigitsShown = 8;
-  std::size_t size = std::min(cell.size(), kQuotedBytes);
-  while (size > 0 && size < cell.size() && (static_cast<unsigned char>(cell[size]) & 0xC0U) == 0x80)
-    --size;
-  std::string out = printable(cell.substr(0, size));
-  if (longest_run_of_digits(normalized(out)) >= kLongNumber) out = normalized(out);
-  std::size_t run = 0;
-  for (char& c : out) {
-    run = c >= '0' && c <= '9' ? run + 1 : 0;
-    if (run > kDigitsShown) c = '*';
-    if (c == ';') c = ',';
-  }
-  replace_all(out, "--", "—");
-  return fmt::format("“{}{}”", out, size < cell.size() ? "…" : "");
-}
-
 }  // namespace
-
-bool is_doubt(const Error& error) { return has_any(error.context, {kInDoubt}); }
-
-bool is_question(const Error& error) { return error.context.starts_with(kOnlyQuestions); }
 
 void TableNotes::Lines::add(std::size_t line) {
   if (line == last) return;
@@ -79,7 +52,6 @@ void TableNotes::set_titles(const std::vector<std::string>& titles) {
   titles_ = titles;
   texts_.clear();
   asks_.clear();
-  list_.contents.clear();
   for (const std::string& one : titles)
     asks_.push_back(asked_by(texts_.emplace_back(normalized(one))));
 }
@@ -150,70 +122,6 @@ std::string TableNotes::label(std::size_t column) const {
   return column_letters(column) + shown_title(column < titles_.size() ? titles_[column] : "");
 }
 
-void TableNotes::ask_about_line(std::size_t line, std::string_view text, std::string_view what) {
-  if (list_.chosen.of_line(line) != RowChoices::Choice::ask) return;
-  if (line == 0) {
-    sheet_questions_.insert(fmt::format("sheet {}: {}", quoted_cell(text), what));
-    return;
-  }
-  const std::string quoted = fmt::format("{}: {}", what, quoted_cell(text));
-  const bool has_room = line_questions_.size() < kDoubtsNamed || line_questions_.contains(quoted);
-  line_questions_[has_room ? quoted : std::string(what)].add(line);
-}
-
-void TableNotes::ask_about_cell(std::size_t line, std::size_t column, std::string_view text,
-                                std::string_view what) {
-  ColumnQuestion& question = column_questions_[{column, std::string(what)}];
-  if (question.line == 0) question.line = line;
-  // Numbers that differ would crowd out the one word among them.
-  std::string kind(text);
-  if (kind != "0") std::erase_if(kind, [](char c) { return c >= '0' && c <= '9'; });
-  if (text.empty() || question.kinds.size() == kDoubtsNamed ||
-      !question.kinds.insert(std::move(kind)).second) {
-    if (line != question.line) ++question.more;
-    return;
-  }
-  if (!question.quotes.empty()) question.quotes += fmt::format(", line {} ", line);
-  question.quotes += quoted_cell(text);
-}
-
-void TableNotes::ask_about(const NamedPeriod& period) {
-  constexpr std::string_view kWhat = "a period that may not fit";
-  if (period.column) return ask_about_cell(period.line, *period.column, period.text, kWhat);
-  ask_about_line(period.line, period.text, kWhat);
-}
-
-void TableNotes::ask_about_other_sheets() {
-  if (!sheet_doubts_.empty() || list_.chosen.of_line(0) != RowChoices::Choice::ask) return;
-  for (const std::string& one : sheets_left_out_) {
-    if (!one.ends_with(" (hidden)")) sheet_questions_.insert(one + ": a note that may matter");
-  }
-}
-
-std::vector<std::string> TableNotes::questions(std::vector<std::string>& ignore) const {
-  std::vector<std::string> out;
-  if (list_.chosen.ignores_unread) return out;
-  out.reserve(sheet_questions_.size() + line_questions_.size() + column_questions_.size());
-  for (const std::string& one : sheet_questions_) out.push_back(one + " (--rows sheet=use)");
-  for (const auto& [what, lines] : line_questions_) {
-    out.push_back(fmt::format("{}: {} (correct the list, or if it changes nothing: --rows use={})",
-                              lines.text(), what, lines.joined(",use=")));
-  }
-  for (const auto& [place, question] : column_questions_) {
-    const auto& [column, what] = place;
-    if (is_ignored(column) || (question.quotes.empty() && column_doubts_.contains(column)))
-      continue;
-    const std::string more = question.more == 0 ? "" : fmt::format(" and {} more", question.more);
-    out.push_back(
-        fmt::format("column {} has {}{} in line {}{}", label(column), what,
-                    question.quotes.empty() ? "" : fmt::format(" [{}{}]", question.quotes, more),
-                    question.line, question.quotes.empty() ? more : ""));
-    std::string way = "ignore=" + column_letters(column);
-    if (std::ranges::count(ignore, way) == 0) ignore.push_back(std::move(way));
-  }
-  return out;
-}
-
 Result<void> TableNotes::check() const {
   std::vector<std::string> doubts = sheet_doubts_;
   for (const auto& [what, lines] : line_doubts_) {
@@ -239,10 +147,10 @@ Result<void> TableNotes::check() const {
                           has_yes ? printable(status->second.yes) : "TEXT");
     }
   }
-  const std::string_view begin = doubts.empty() ? kOnlyQuestions : "nothing was sent";
-  for (std::string& one : questions(ignore)) doubts.push_back(std::move(one));
   if (doubts.empty()) return ok();
-  std::string text = fmt::format("{}: {}; {}", begin, kInDoubt, fmt::join(doubts, "; "));
+  std::string text =
+      fmt::format("nothing was sent: the table may mean something else than is read; {}",
+                  fmt::join(doubts, "; "));
   if (!ignore.empty()) {
     text += fmt::format(". To leave {} out: --columns {}",
                         doubts.size() == 1 ? "it" : "the columns", fmt::join(ignore, ","));

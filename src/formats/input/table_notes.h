@@ -1,6 +1,5 @@
 /// What became of the sheets, columns and rows of a table: used, left out, or in doubt. A doubt
-/// stops the command. So does a question about a text that is not understood, but one answer
-/// serves for all questions. Only questions quote cells, and without long numbers.
+/// stops the command. Messages quote no cell, since cells are personal data.
 #pragma once
 
 #include <cstdint>
@@ -20,36 +19,6 @@ enum class Holds : std::uint8_t {
   amount,  ///< stops for a unit other than 元, and for one cell that is merged over several rows
   person,  ///< stops for a masked number
 };
-
-/// A year, month or day that a list of persons names (lists/list_periods.h).
-struct NamedPeriod {
-  enum class Unit : std::uint8_t { year, month, month_of_any_year, day, day_of_paper };
-  Unit unit = Unit::year;
-  std::int32_t first = 0;  ///< days; for month_of_any_year the month
-  std::int32_t last = 0;
-  bool is_end = false;  ///< of a range
-  bool is_asked = false;
-  bool is_of_policies = false;
-  std::size_t line = 0;
-  std::optional<std::size_t> column{};
-  std::string text{};
-};
-
-enum class ColumnContent : std::uint8_t;
-
-/// What a list of persons and its user say about it as a whole.
-struct AboutList {
-  RowChoices chosen{};
-  bool has_fact = false;  ///< a title or column says that what the command records has happened
-  std::vector<NamedPeriod> periods{};
-  std::vector<ColumnContent> contents{};  ///< of the columns that were looked at
-  std::vector<std::pair<std::size_t, std::string>> titles{};  ///< by line, until they are compared
-};
-
-/// Whether TableNotes::check() made the error, and whether kIgnoreUnread answers all of it.
-bool is_doubt(const Error& error);
-bool is_question(const Error& error);
-inline constexpr std::string_view kIgnoreUnread = "unread=ignore";
 
 class TableNotes {
  public:
@@ -80,16 +49,6 @@ class TableNotes {
   void doubt_line(std::size_t line, std::string_view what, std::string_view ways);
   /// "lines 3, 5-9 (`why`)"
   void leave_out(std::size_t line, std::string_view why);
-
-  AboutList& list() { return list_; }
-  const AboutList& list() const { return list_; }
-  /// Line 0 is the sheet's title, or the file's name.
-  void ask_about_line(std::size_t line, std::string_view text,
-                      std::string_view what = "a note that may matter");
-  void ask_about_cell(std::size_t line, std::size_t column, std::string_view text,
-                      std::string_view what = "a text that may matter");
-  void ask_about(const NamedPeriod& period);
-  void ask_about_other_sheets();
 
   /// Returns: Errc::bad_argument with every doubt and the ways on.
   Result<void> check() const;
@@ -123,20 +82,8 @@ class TableNotes {
     std::string yes{};  ///< the first word that agrees
     std::size_t empty_line = 0;
   };
-  struct ColumnQuestion {
-    std::size_t line = 0;
-    std::set<std::string> kinds{};  ///< the quoted texts without their digits
-    std::string quotes{};
-    std::size_t more = 0;
-  };
   std::string label(std::size_t column) const;
-  /// Adds the choices that leave their columns out to `ignore`.
-  std::vector<std::string> questions(std::vector<std::string>& ignore) const;
 
-  AboutList list_;
-  std::map<std::pair<std::size_t, std::string>, ColumnQuestion> column_questions_;
-  std::map<std::string, Lines, std::less<>> line_questions_;
-  std::set<std::string> sheet_questions_;
   std::vector<std::string> titles_;
   std::vector<std::string> texts_;  ///< the titles, normalized
   std::vector<Asks> asks_;

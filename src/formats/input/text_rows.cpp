@@ -11,6 +11,7 @@
 #include "formats/input/row_sources.h"
 #include "formats/input/table.h"
 #include "formats/input/table_cells.h"
+#include "formats/input/table_text.h"
 
 namespace baolian::input {
 namespace {
@@ -52,13 +53,13 @@ struct CellCounter {
 /// The lines of a file as UTF-8.
 class TextLines {
  public:
-  TextLines(OpenFile file, std::string begin, std::string name)
+  /// Requires: `encoding` is empty or known.
+  TextLines(OpenFile file, std::string begin, std::string name, std::string_view encoding)
       : file_(std::move(file)), name_(std::move(name)), raw_(std::move(begin)), read_(raw_.size()) {
-    if (raw_.starts_with("\xFF\xFE")) utf16_.emplace("UTF-16LE");
-    if (raw_.starts_with("\xFE\xFF")) utf16_.emplace("UTF-16BE");
-    if (utf16_) raw_.erase(0, 2);
-    if (raw_.starts_with("\xEF\xBB\xBF")) raw_.erase(0, 3);
-    if (raw_.starts_with("\x84\x31\x95\x33")) raw_.erase(0, 4);
+    std::string_view rest = raw_;
+    const std::string_view marked = fhir::take_byte_order_mark(rest);
+    raw_.erase(0, raw_.size() - rest.size());
+    if (!marked.empty() || !encoding.empty()) use_encoding(marked.empty() ? encoding : marked);
   }
 
   /// nullopt at the end.
@@ -92,15 +93,10 @@ class TextLines {
     }
     ++number_;
     if (!is_log && line.find('\0') != std::string::npos) {
-      return fail(Errc::bad_utf8,
-                  name_ + " is no text, or UTF-16 without its mark; save it as UTF-8");
+      return fail(Errc::bad_utf8, fmt::format("{} is no text, or UTF-16 without its mark; {}",
+                                              name_, fhir::kNameEncoding));
     }
-    if (out.fault.empty() && !make_utf8(line)) out.fault = "the line is neither UTF-8 nor GB18030";
-    if (!out.fault.empty() && !is_log) {
-      return fail(Errc::bad_utf8,
-                  fmt::format("{}: line {} is neither UTF-8 nor GB18030; save the file as UTF-8",
-                              name_, number_));
-    }
+    if (out.fault.empty() && !is_utf8(line)) return wrong_byte(number_);
     if (!out.fault.empty()) line = printable(line);
     return std::optional(std::move(out));
   }
@@ -111,7 +107,7 @@ class TextLines {
     std::string raw = raw_;
     for (bool has_more = true; has_more && raw.size() < kRowBytesMax;) {
       TRY(has_more, read_piece(file_.get(), name_, raw));
-      counter.add(utf16_ ? utf16_->take(raw) : std::exchange(raw, {}));
+      counter.add(converter_ ? converter_->take(raw) : std::exchange(raw, {}));
       if (!has_more) counter.add("\n");
       TRY(check_limits(name_, {.cells = counter.cells}, limits));
     }
@@ -119,32 +115,51 @@ class TextLines {
     return fail(Errc::io_failed, "cannot read " + name_);
   }
   const std::string& name() const { return name_; }
+  const std::string& encoding() const { return encoding_; }
   std::size_t number() const { return number_; }  ///< of the newest line, from 1
   std::size_t bytes_read() const { return read_; }
 
  private:
-  Result<bool> fill() {
-    constexpr std::size_t kCharacterBytes = 4;
+  void use_encoding(std::string_view encoding) {
+    encoding_ = encoding;
+    is_known_ = true;
+    if (encoding != fhir::kUtf8) converter_.emplace(encoding);
+  }
+
+  Error wrong_byte(std::size_t line) const {
+    return fail(Errc::bad_utf8,
+                fmt::format("{}: a byte in line {} belongs to no character of {}; {}", name_, line,
+                            encoding_, fhir::kNameEncoding));
+  }
+
+  Result<bool> read_more() {
     const std::size_t before = raw_.size();
     TRY(const bool has_more, read_piece(file_.get(), name_, raw_));
     read_ += raw_.size() - before;
-    at_ = 0;
-    text_ = utf16_ ? utf16_->take(raw_) : std::exchange(raw_, {});
-    if (raw_.size() >= (has_more ? kCharacterBytes : 1)) {
-      return fail(Errc::bad_utf8, name_ + " is damaged UTF-16; save it again, as UTF-8");
-    }
-    return !text_.empty();
+    return has_more;
   }
 
-  bool make_utf8(std::string& line) {
-    // A short name in GB18030 can happen to be valid UTF-8.
-    if (is_utf8(line) && (!has_gb18030_ || fhir::has_three_bytes(line))) return true;
-    std::string rest = line;
-    std::string text = gb18030_.take(rest);
-    if (!rest.empty()) return false;
-    has_gb18030_ = true;
-    line = std::move(text);
-    return true;
+  /// ASCII is the same in each encoding without a mark, so the first other byte decides.
+  Result<void> find_encoding() {
+    const auto first =
+        std::ranges::find_if(raw_, [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
+    if (first == raw_.end()) return ok();
+    const auto wanted = static_cast<std::size_t>(first - raw_.begin()) + kEncodingSampleBytes;
+    for (bool has_more = true; has_more && raw_.size() < wanted;) {
+      TRY(has_more, read_more());
+    }
+    TRY(const std::string found, encoding_of_table(raw_, name_));
+    use_encoding(found);
+    return ok();
+  }
+
+  Result<bool> fill() {
+    TRY(read_more());
+    if (!is_known_) TRY(find_encoding());
+    at_ = 0;
+    text_ = converter_ ? converter_->take(raw_) : std::exchange(raw_, {});
+    if (text_.empty() && !raw_.empty()) return wrong_byte(number_ + 1);
+    return !text_.empty();
   }
 
   OpenFile file_;
@@ -153,9 +168,9 @@ class TextLines {
   std::size_t read_;
   std::string text_;
   std::size_t at_ = 0;
-  std::optional<fhir::Converter> utf16_;
-  fhir::Converter gb18030_{"GB18030"};
-  bool has_gb18030_ = false;
+  std::string encoding_ = "ASCII";
+  bool is_known_ = false;
+  std::optional<fhir::Converter> converter_;
   std::size_t number_ = 0;
   bool after_return_ = false;
 };
@@ -170,7 +185,7 @@ class TextRows final : public RowSource {
  public:
   TextRows(OpenFile file, std::string begin, std::size_t size, std::string name,
            const TableRules& rules)
-      : lines_(std::move(file), std::move(begin), std::move(name)),
+      : lines_(std::move(file), std::move(begin), std::move(name), rules.choices.encoding),
         size_(size),
         is_log_(rules.is_log),
         limits_(rules.limits) {}
@@ -234,6 +249,7 @@ class TextRows final : public RowSource {
     return true;
   }
 
+  std::string encoding() const override { return lines_.encoding(); }
   unsigned percent_read() const override {
     return size_ == 0 ? 0 : static_cast<unsigned>(lines_.bytes_read() * 100 / size_);
   }

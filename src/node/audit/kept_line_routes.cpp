@@ -220,6 +220,8 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .parameters = {{"columns"},
                       {"rows"},
                       {"sheet"},
+                      {"encoding"},
+                      {"sender"},
                       {"send", Field::flag},
                       {"unreadable_file", Field::flag}},
        .takes_file = true,

@@ -395,10 +395,12 @@ Result<void> add_stored_choices(const std::string& path, input::TableChoices& ch
   take("columns", choices.columns);
   take("rows", choices.rows);
   take("sheet", choices.sheet);
+  take("encoding", choices.encoding);
   if (tree.is_object() && tree.empty()) return ok();
   return fail(
       Errc::bad_argument,
-      path + R"( must be JSON in UTF-8 with columns, rows or sheet: {"columns": "total=E"})");
+      path +
+          R"( must be UTF-8 JSON with columns, rows, sheet or encoding: {"columns": "total=E"})");
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "formats/access_log/rejected_lines.h"
-#include "node/runtime/api/typed_route.h"
+#include "node/runtime/senders/senders_api.h"
 
 namespace baolian::node::v1 {
 
@@ -55,6 +55,8 @@ struct TakeVisits {
     std::string columns = {};
     std::string rows = {};
     std::string sheet = {};
+    std::string encoding = {};
+    std::string sender = {};
     bool more = false;
     bool unreadable_file = false;
 
@@ -62,6 +64,7 @@ struct TakeVisits {
         INPUT(columns, "as the option --columns"),
         INPUT(rows, "as the option --rows"),
         INPUT(sheet, "as the option --sheet"),
+        SENDER_INPUTS,
         INPUT(more, "further parts of this list follow, and the hourly check waits for them"),
         INPUT(unreadable_file, "answer with a file of the unreadable lines"),
     };

@@ -6,6 +6,7 @@
 #include "node/risk/staff_checker.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
+#include "node/runtime/senders/senders.h"
 
 namespace baolian::node {
 namespace {
@@ -23,9 +24,12 @@ Result<v1::TakeVisits::Out> take_visits(Visits& visits, const ApiCall& call,
     return fail(Errc::not_authorized, "only hospitals and pharmacies have visits");
   }
   const std::int16_t zone = services.genesis.utc_offset_minutes;
-  TRY(auto list, access_log::read_visits(call.http.body, zone, {in.columns, in.rows, in.sheet},
-                                         services.genesis.person_id_systems,
-                                         contracts::civil_day(services.clock(), zone)));
+  TRY(const input::TableChoices choices,
+      api::with_sender(call, {in.columns, in.rows, in.sheet, in.encoding, in.sender},
+                       call.http.body));
+  TRY(auto list,
+      access_log::read_visits(call.http.body, zone, choices, services.genesis.person_id_systems,
+                              contracts::civil_day(services.clock(), zone)));
   // Visits can close a flag, so the auditors must see who sent them.
   TRY(api::log_action(
       services, call.member, "access visits",

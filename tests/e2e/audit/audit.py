@@ -389,7 +389,7 @@ def ask_about_claim(net, ask, claim):
     file = net.root / "court.json"
     ask.ask(OFFICER, "claim", claim, "--recompute", "--prove", file, "--show-amounts")
     network.check(net.cli(OFFICER, "audit", "checkpoint", file)["checkpoint"] == "same", "the court's file is part of the chain")
-    for encoding in ("utf-16", "gb18030"):
+    for encoding in ("utf-16", "utf-8-sig"):
         resaved = net.root / "resaved.json"
         resaved.write_text(file.read_text(encoding="utf-8"), encoding=encoding)
         net.verify(resaved)

@@ -126,7 +126,7 @@ def check_configuration(net):
     genesis = net.genesis.read_text(encoding="utf-8")
     other = net.root / "genesis.json"
     other_genesis = re.sub(r'genesis = ".*"', f'genesis = "{other}"', good)
-    for encoding in ("utf-8-sig", "utf-16", "gb18030"):
+    for encoding in ("utf-8-sig", "utf-16"):
         other.write_text(genesis, encoding=encoding)
         check("valid", other_genesis)
     other.write_text(re.sub(r'"name": "', '"name": "Another ', genesis, count=1), encoding="utf-8")

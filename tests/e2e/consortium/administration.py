@@ -37,7 +37,7 @@ def checked(net, **files):
 def files(net):
     text = PRODUCT.read_text(encoding="utf-8")
     plain = checked(net, file=text.encode())
-    for encoding in ("utf-8-sig", "utf-16", "gb18030"):
+    for encoding in ("utf-8-sig", "utf-16"):
         check(checked(net, file=text.replace("\n", "\r\n").encode(encoding)) == plain, encoding)
     for wrong, place in [(text.replace('"0.8"', '"80%"'), "ratio"), (text.replace('"CNY"', '"USD"'), "currency"), (text[:300], "line")]:
         answer = checked(net, file=wrong.encode())

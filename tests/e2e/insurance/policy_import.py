@@ -73,7 +73,7 @@ def check_workbooks(options, folder):
     product.write_text(json.dumps(product_of(2027)))
     days = (datetime.date(2027, 1, 1) - datetime.date(1904, 1, 1)).days
     table = row("身份证号", "生效日期") + row(number(19800105, 1), f'<c s="1"><v>{days}</v></c>') + row("<c><v>9.99999198001050E+17</v></c>")
-    for sheets, wanted in (([('name="说明"', row("请填写下一页")), ('name="名单"', table)], "sheet 1 说明: a note"),
+    for sheets, wanted in (([('name="说明"', row("请填写下一页")), ('name="名单"', table)], "-ir"),
                            ([('name="空"', ""), ('name="名单"', table), ('name="旧" state="hidden"', table)], "-ir"),
                            ([('name="甲"', table), ('name="乙"', table)], "sheet 1 甲 and sheet 2 乙: both"),
                            ([('name="甲"', table + f"<row><c>{' ' * 200_000}</c></row>" * 500)], "unpacks to far more"),
@@ -181,14 +181,15 @@ def end_early(office, file, policies):
         leavers = office.write("leavers.csv", [f"身份证号,{heading}", f"{pupil},{cells}"])
         return net.run(net.programs.cli, "--profile", net.profile(OFFICE), "policy", "end", "--person-file", leavers, "--reason", "left",
                        "--product", office.product, "--form", "L-1", "--output", notice, *more, fine=fine)
-    for heading, cells, way in (("变动类型,生效日期", "减员,2027-03-31", "to=C"), ("退休日期", "2027-03-31", "to=B"), ("类型", "增员", "change=B")):
-        check(f"--columns {way}" in end(heading, cells, fine=(2,)).stderr and not notice.exists(), f"{heading} stops the end")
+    for heading, cells, shown in (("变动类型,生效日期", "减员,2027-03-31", "C 生效日期"), ("退休日期", "2027-03-31", "B 退休日期")):
+        check(f"unknown column: {shown}: “2027-03-31”" in end(heading, cells, fine=(2,)).stderr and not notice.exists(), f"{heading} stops the end")
+    check("another change" in end("部门", "增员", fine=(1,)).stdout and not notice.exists(), "nobody who joins is ended")
     check("--last-day" in end("离职时间", "2027-03-31", "--last-day", "2027-01-31", fine=(1,)).stdout, "two last days are refused")
     said = end("变动类型,变动日期,办理日期", "减员,2027-03-31,2027-01-02", "--columns", "ignore=D").stderr
-    check("C 变动日期 (to); left out: D 办理日期" in said, f"the columns are named: {said}")
+    check("C 变动日期 (to)" in said and "not read: D 办理日期" in said, f"the columns are named: {said}")
     for command in (["received"], ["set-balances", "--output", net.root / "no.json"], ["payee", left["policy"], "--person-file"]):
         table = office.write("dated.csv", ["身份证号,累计费用,已赔付,某日", f"{pupil},0,0,2027-02-01"])
-        check("ignore=D" in net.cli(OFFICE, "policy", *command, table, fine=(2,))["message"], f"a day stops {command[0]}")
+        check("D 某日" in json.dumps(net.cli(OFFICE, "policy", *command, table, fine=(2,))["task"], ensure_ascii=False), f"a day stops {command[0]}")
     net.cli("bureau-officer", "policy", "approve", notice)
     looks = net.cli("bureau-auditor", "audit", "staff", "--action", "policy approve")["entries"]
     check(pupil in [one["about"] for one in looks], f"the officer has seen this person: {looks}")
@@ -223,11 +224,13 @@ def renew(office, file, clock):
 
 def say_no(office: Office) -> None:
     net = office.net
-    file = office.write("no.csv", ["号码,是否同意", f"{number(19610101, 1)},1", f"{number(19610101, 2)},0"])
+    file = office.write("no.csv", ["证件号码,是否同意", f"{number(19610101, 1)},1", f"{number(19610101, 2)},0"])
     agreed = ["bureau-officer", "consent", "agreed", "--grantee", net.institution("insurer-a"), "--to", "2031-01-01"]
-    for command in (agreed, [OFFICE, "policy", "received"], [OFFICE, "policy", "enrol", "--product", office.product, *YEAR, "--person-file"]):
-        check("--rows B=1" in net.cli(*command, file, fine=(2,))["message"], f"a row that says no stops {command[2]}")
-    check(net.cli(*agreed, file, "--rows", "B=1")["taken"] == 1, "only the person who agreed is taken")
+    for command in ([OFFICE, "policy", "received"], [OFFICE, "policy", "enrol", "--product", office.product, *YEAR, "--person-file"]):
+        net.cli(*command, file, fine=(2,))
+    for more, refused in (([], 1), (["--rows", "B=1"], 0)):
+        answer = net.cli(*agreed, file, *more)
+        check((answer["taken"], answer["refused"]) == (1, refused), f"only the person who agreed is taken: {answer}")
 
 
 def upload(office):

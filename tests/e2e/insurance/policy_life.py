@@ -136,10 +136,10 @@ class Scene:
     def paid(self, payee, amount):
         self.city.wait(f"a payment of {amount}", lambda: (payee, amount) in self.payments())
 
-    def by_officer(self, *arguments):
+    def by_officer(self, *arguments, fine=(0,)):
         """Prepares, approves and sends. Returns the file, what the officer saw, and the answer."""
         file = self.net.root / f"change-{next(NUMBERS)}.json"
-        self.policy(*arguments, "--output", file)
+        self.policy(*arguments, "--output", file, fine=fine)
         self.city.follow("bureau", INSURER)
         seen = self.policy("approve", file, "--check", profile=OFFICER)["lines"]
         self.refused("no officer's signature", "send", file)
@@ -223,9 +223,6 @@ def seven_days(scene):
     scene.days.go_to(date(2026, 12, 29))
     check(scene.policy("end", "--all", "--reason", "unpaid")["policies"] == [], "on the seventh day all may still pay")
     scene.days.go_to(date(2026, 12, 30))
-    last_year = scene.file("2026年度期初余额", "person,expense,paid", f"{scene.starter},100,0")
-    scene.refused("no policy in the period", "set-balances", last_year, "--output", scene.net.root / "no.json")
-    scene.refused("no policy in the period", "received", scene.file("2026年度保费代扣成功清单", scene.starter))
     scene.refused("not the premium", "received", scene.file("身份证号,实缴金额", f"{scene.early},10"))
     scene.policy("received", scene.file("2026年度保费", "身份证号,实缴金额", f"{scene.early},100.00"))
     scene.expect(scene.waiting[0], state="active", **{"from": "2026-12-30"})
@@ -287,12 +284,12 @@ def employer_and_key(scene):
     changes = scene.file("身份证号,增减", f"{leaver},减员", f"{joiner},增员", f"{owner[:17]}{int(owner[17] == '0')},增员")
     scene.refused("today or later", "end", "--person-file", changes, "--reason", "left", "--last-day", "2026-12-31")
     scene.refused("an officer of the bureau approves", "end", "--person-file", changes, "--reason", "left")
-    _, seen, ended = scene.by_officer("end", "--person-file", changes, "--reason", "left", "--form", "L-4")
+    _, seen, ended = scene.by_officer("end", "--person-file", changes, "--reason", "left", "--form", "L-4", fine=(1,))
     check(ended["policies"] == [left] and (seen[0]["person"], seen[0]["reason"]) == (leaver, "left"), f"only who leaves: {seen} {ended}")
     group = scene.city.publish(INSURER, scene.file(json.dumps(product("tyynb-2023", ["policyholder"]))))
     member = scene.enrol([scene.person()], group, "policyholder")
     check(scene.policy("end", member[0], "--reason", "left")["policies"] == member, "in a group product no one else signs")
-    check(scene.policy("end", "--person-file", changes, "--reason", "left")["unchanged"] == 1, "repeating is safe")
+    check(scene.policy("end", "--person-file", changes, "--reason", "left", fine=(1,))["unchanged"] == 1, "repeating is safe")
     scene.report(leaver, "2027-01-01", "431.19")
     scene.paid(leaver, 43_119)
     scene.leaver = leaver
@@ -323,7 +320,8 @@ def death_and_payees(scene):
     wrong = scene.report(dead, "2027-01-07", "150.07")["claims"][0]["claim"]
     scene.paid(dead, 15_007)
 
-    for heading, value, words in (("增减", "增员", "no person who leaves"), ("增减", "待定", "neither"), ("死亡日期", "2027-01-06", "--last-day")):
+    for heading, value, words in (("增减", "不变", "no person who leaves"), ("增减", "增员", "another change"), ("增减", "待定", "neither"),
+                                  ("终止日期", "2027-01-06", "--last-day"), ("死亡日期", "2027-01-06", "not known")):
         scene.refused(words, "end", "--person-file", scene.file(f"身份证号,{heading}", f"{dead},{value}"), "--reason", "left")
     for heading, value, code in (("增减", "身故", "leaves"), ("增减", "待定", "unknown_change"), ("终止日期", "2027-06-30", "other_last_day")):
         listed = scene.policy("import", scene.file(f"身份证号,{heading}", f"{heir},{value}"), "--check", "--product", scene.town,

@@ -31,8 +31,6 @@ def lists():
     yield "UTF-16", table.encode("utf-16")
     today = network.bundles.today()
     yield "rows above the heading", (f"# 导出时间: {today} 10:00:00\n截至 {today:%Y/%m/%d}\n\n" + table).encode()
-    yield "other separators", f"{a}|陈示例\n{b};陈示例\n{c}\t陈示例\n".encode()
-    yield "a space before the name", f"{a} 陈示例\n{b}  陈 示例\n陈示例 {c}\n".encode()
     yield "forms of a spreadsheet", f"'{a}\n=\"{b}\"\n\"{wide(c)}\"\n".encode()
     yield "spaces in the number", f"{a[:6]} {a[6:14]} {a[14:]}\n{b}\n{c}".encode()
 
@@ -40,15 +38,18 @@ def lists():
 def take_lists(net):
     insurer = net.institution("insurer-a")
 
-    def take(name, content, fine=(0,)):
+    def take(name, content, *more, fine=(0,)):
         file = net.root / "list.csv"
         file.write_bytes(content)
-        answer = net.cli("bureau-officer", "consent", "agreed", file, "--grantee", insurer, "--to", CONSENT_TO, fine=fine)
+        answer = net.cli("bureau-officer", "consent", "agreed", file, "--grantee", insurer, "--to", CONSENT_TO, *more, fine=fine)
         return name, answer
 
     for name, answer in (take(*one) for one in lists()):
         network.check((answer["taken"], answer["refused"]) == (3, 0), f"{name}: {answer}")
-    for content, word in ((b"9.99999E+17,x\n", "spreadsheet"), (f"{PERSONS[0]} {PERSONS[1]}".encode(), "several persons"),
+    named = "{}|陈示例\n{};陈示例\n{}\t陈示例\n".format(*PERSONS).encode()
+    network.check("fingerprint" in take("", named, fine=(2,))[1], "a column without a heading is not known")
+    network.check(take("", named, "--columns", "name=B")[1]["taken"] == 3, "the user says what it is")
+    for content, word in ((b"9.99999E+17\n", "spreadsheet"), (f"{PERSONS[0]} {PERSONS[1]}".encode(), "number is wrong"),
                           (b"", "no line"), (b"1\0\0\0", "UTF-16")):
         _, answer = take("", content, fine=(1, 2))
         network.check(word in answer["message"], f"{content}: {answer}")

@@ -28,11 +28,11 @@ def message(number: int, source: str = "", patient: str = "1001^^^HIS", host: st
     return f'<85>1 {yesterday(11)} {host} app - - [meta sequenceId="{number}"] {text}'
 
 
-def syslog(net: Network, text: str) -> None:
+def syslog(net: Network, text: str, encoding: str = "utf-8") -> None:
     tls = ssl.create_default_context(cafile=net.root / "node.pem")
     tls.load_cert_chain(net.root / "sender.pem", net.root / "sender.key")
     with tls.wrap_socket(socket.create_connection(("127.0.0.1", operator_view.port_of(net, 9)), 10), server_hostname="127.0.0.1") as line:
-        line.sendall(text.encode())
+        line.sendall(text.encode(encoding))
         with contextlib.suppress(OSError):
             line.unwrap()
 
@@ -164,6 +164,21 @@ def check_workbook(net: Network) -> None:
     check(send(net, "\n".join("\t".join(row) for row in rows), system="lis")["repeated"] == 2, "the same lines as text")
 
 
+def check_saved_sender(net: Network) -> None:
+    syslog(net, message(1, "us", "病历一^^^HIS", "old") + "\n", "gb18030")
+    wait_for("the warning", 10, lambda: "sender save old" in str(net.status("hospital-a")["warnings"]))
+    net.cli(OFFICER, "sender", "save", "old", "--encoding", "GB18030")
+    syslog(net, message(1, "us", "病历一^^^HIS", "old") + "\n", "gb18030")
+    wait_for("the message in the saved encoding", 10, lambda: at_node(net, "us", "unassigned") == [1])
+
+    file = net.root / "own.csv"
+    file.write_text(f"time,谁,patient\n{yesterday(7)},D1,1001\n", encoding="gb18030")
+    command = [OFFICER, "access", "send", file, "--system", "own"]
+    net.cli(*command, fine=(2,))
+    net.cli(OFFICER, "sender", "save", "old", file, "--columns", "reader=B")
+    check(net.cli(*command, "--sender", "old")["accesses"] == 1, "a log is read with the saved options")
+
+
 def test(make: Callable[..., Network], _options: argparse.Namespace) -> None:
     net = make()
     net.run("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=sender",
@@ -177,6 +192,7 @@ def test(make: Callable[..., Network], _options: argparse.Namespace) -> None:
     check_fhir_client(net, token)
     check_workbook(net)
     check_unreadable(net)
+    check_saved_sender(net)
 
 
 network.main(test)

@@ -1,10 +1,5 @@
 #include "cli/persons/person_file.h"
 
-#include <unistd.h>
-
-#include <filesystem>
-#include <fstream>
-
 #include "formats/fhir/person_number.h"
 #include "node/persons/attestation/authorization_codes.h"
 #include "support/catch.h"
@@ -22,26 +17,14 @@ struct Enrolled {
   std::string error;
 };
 
-class ListFile {
- public:
-  explicit ListFile(std::string_view content) { std::ofstream(path_, std::ios::binary) << content; }
-  ~ListFile() { std::filesystem::remove(path_); }
-  ListFile(const ListFile&) = delete;
-  ListFile& operator=(const ListFile&) = delete;
-  std::string path() const { return path_.string(); }
-
- private:
-  std::filesystem::path path_ = std::filesystem::temp_directory_path() /
-                                ("person-file-test-" + std::to_string(::getpid()) + ".csv");
-};
-
-Result<PersonFile> open(const ListFile& file) {
-  return PersonFile::open(file.path(), {"urn:oid:2.16.156.10011.1.3"});
+Result<input::ListReader> open(std::string_view content, input::ListPurpose purpose,
+                               std::vector<std::string> systems) {
+  return input::ListReader::open(std::bind_front(&input::Sheet::of_bytes, content, "list"),
+                                 {.purpose = purpose, .systems = std::move(systems)});
 }
 
 Enrolled enrol(std::string_view content) {
-  const ListFile file(content);
-  auto list = open(file);
+  auto list = open(content, input::ListPurpose::enrols, {"urn:oid:2.16.156.10011.1.3"});
   if (!list) return {{}, list.error().context};
   auto persons = persons_to_enrol(*list, "list");
   return persons ? Enrolled{*persons, ""} : Enrolled{{}, persons.error().context};
@@ -64,8 +47,10 @@ TEST_CASE("a quoted cell with line breaks is one cell of one row") {
   check_enrolled("姓名,证件号码,备注\n示例一," + kA + ",\"紧急联系人\n" + kB + " 示例二\"\n", {kA});
   check_enrolled("姓名,证件号码,备注\r\n甲," + kA + ",\"见\r\n附件\"\r\n乙," + kB + ",\r\n",
                  {kA, kB});
-  check_refused("姓名,证件号码\n\"甲," + kA + "\n乙," + kB + "\n", "line 2: a quotation mark");
-  check_refused("姓名,证件号码\n\"甲," + kA + "\n\"乙," + kB + "\n", "line 2: a quotation mark");
+  check_refused("姓名,证件号码\n\"甲," + kA + "\n乙," + kB + "\n",
+                "line 2: the line cannot be read: a quot");
+  check_refused("姓名,证件号码\n\"甲," + kA + "\n\"乙," + kB + "\n",
+                "line 2: the line cannot be read: a quot");
 }
 
 TEST_CASE("only the column of the insured persons counts") {
@@ -75,11 +60,11 @@ TEST_CASE("only the column of the insured persons counts") {
   check_refused(heading + first + "示例二," + kB + ",新生儿,\n",
                 "line 3: the line lacks the insured person's number");
   check_refused(heading + "示,例,二," + kB + ",新生儿,\n", "more cells than the heading");
-  check_refused("投保人,投保人证件号码,被保险人\n示例二," + kB + ",新生儿\n", "lacks the insured");
+  check_refused("投保人,投保人证件号码,被保险人\n示例二," + kB + ",新生儿\n", "--columns number");
   check_refused("投保人号码,被保险人号码,联系电话号码\n" + kB + ",,13800138000\n",
                 "lacks the insured");
   check_refused("Policyholder number,Insured number\n" + kB + ",\n", "lacks the insured");
-  check_enrolled("姓名,投保人证件号码\n示例二," + kB + "\n", {kB});
+  check_refused("姓名,投保人证件号码\n示例二," + kB + "\n", "--columns number");
   check_refused("参保人,参保人证件号,缴费人证件号\n华宝宝,尚未办理," + kA + "\n",
                 "lacks the insured");
   check_enrolled("\"工号\";\"姓名\";\"证件号码\";\"银行卡号\"\n\"1\";\"韩, 示例\";\"" + kA +
@@ -90,8 +75,8 @@ TEST_CASE("only the column of the insured persons counts") {
 TEST_CASE("a pupil's wrong number is not replaced by a parent's") {
   const std::string row = "吴小例,99999920180115001,吴测试," + kA + "\n";
   check_refused("学生姓名,学生身份证号,监护人姓名,监护人身份证号\n" + row, "this one has 17");
-  check_refused(row, "this one has 17");
-  check_refused("吴小例,9999992O1801150011,吴测试," + kA + "\n", "the letter O");
+  check_refused(row, "--columns number");
+  check_refused("吴小例,9999992O1801150011,吴测试," + kA + "\n", "--columns number");
 }
 
 TEST_CASE("numbers that a spreadsheet rounded enrol nobody") {
@@ -109,9 +94,8 @@ TEST_CASE("numbers that a spreadsheet rounded enrol nobody") {
 
 TEST_CASE("passport numbers are read where the chain has them") {
   const auto persons = [](std::string_view content, bool has_codes) {
-    const ListFile file(content);
-    const std::vector<std::string> systems = {"urn:oid:2.16.156.10011.1.3", "urn:passports"};
-    auto list = PersonFile::open(file.path(), systems, {.has_codes = has_codes});
+    auto list = open(content, has_codes ? input::ListPurpose::codes : input::ListPurpose::enrols,
+                     {"urn:oid:2.16.156.10011.1.3", "urn:passports"});
     std::vector<std::string> out;
     while (auto line = list->next().value()) out.push_back(line->person);
     return out;
@@ -131,7 +115,8 @@ TEST_CASE("a wrong check character is refused with its line") {
   const Enrolled answer = enrol(list);
   CHECK(answer.error ==
         "list: refused lines: 1; nothing was sent\n"
-        "  line 4: the number's last character does not fit the others");
+        "  line 4: the person's number is wrong: the number's last character does not fit the "
+        "others");
   check_enrolled("999999199001019010\n", {"999999199001019010"});
 }
 
@@ -154,19 +139,12 @@ TEST_CASE("titles, totals and signatures are about no person") {
 TEST_CASE("employees who leave are not enrolled") {
   const std::string rows = "姓名,证件号码,变动\n甲," + kA + ",增员\n";
   check_enrolled(rows, {kA});
-  check_refused(rows + "乙," + kB + ",减员\n",
-                "line 3: the list reports that this person leaves (减员)");
+  check_refused(rows + "乙," + kB + ",减员\n", "line 3: the list reports that this person leaves");
 }
 
 TEST_CASE("the files of spreadsheet programs are named") {
   check_refused(std::string_view("PK\x03\x04\x14\0\x06\0", 8), "save it as CSV");
   check_refused("\xD0\xCF\x11\xE0\xA1\xB1\x1A\xE1", "save it as CSV");
-  // "投保人证件号,学生证件号" and a pupil without a number, in GB18030
-  check_refused(
-      "\xCD\xB6\xB1\xA3\xC8\xCB\xD6\xA4\xBC\xFE\xBA\xC5,"
-      "\xD1\xA7\xC9\xFA\xD6\xA4\xBC\xFE\xBA\xC5\n" +
-          kA + ",\n",
-      "lacks the insured");
 }
 
 TEST_CASE("an option names a person by a number") {

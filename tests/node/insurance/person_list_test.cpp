@@ -161,46 +161,21 @@ TEST_CASE("no column is guessed") {
   CHECK(import_of("").results == "the list names no person");
 }
 
-TEST_CASE("a column that is not read stops the list if it may change the meaning") {
-  const auto result = [](const std::string& title, const std::string& cell,
-                         const std::string& columns = "") {
+TEST_CASE("a day of change is the first day, unless the user says otherwise") {
+  const auto result = [](const std::string& title, const std::string& columns) {
     ListOptions options = options_2027();
     options.choices.columns = columns;
-    return import_of("身份证号," + title + "\n" + kAdult + "," + cell + "\n", options).results;
+    return import_of("身份证号," + title + "\n" + kAdult + ",2028-06-01\n", options).results;
   };
-  using Cases = std::vector<std::pair<std::string, std::string>>;
-  for (const auto& [title, cell] : Cases{{"参保日期", "2027-06-01"},
-                                         {"某列", "2027年6月"},
-                                         {"某列", "20270601"},
-                                         {"某列", "6/1/2027"},
-                                         {"某某时间", "46539"},
-                                         {"备注", "6月1日起"},
-                                         {"其他", "2027.6.1"},
-                                         {"注销日期", "2025-01-01"},
-                                         {"状态", "已身故"},
-                                         {"是否参保", "否"}}) {
-    INFO(title << " " << cell);
-    CHECK(result(title, cell).ends_with("To leave it out: --columns ignore=B"));
-    CHECK(result(title, cell, "ignore=B") == "row insured");
-  }
-  for (const auto& [title, cell] : Cases{{"缴费日期", "2026-12-20"},
-                                         {"参保日期", "2027-01-01"},
-                                         {"参保时间", "2019年3月"},
-                                         {"入职日期", "2020-03-01"},
-                                         {"证件有效期", "2040-01-01"},
-                                         {"编号", "46539"},
-                                         {"学号", "20270601"},
-                                         {"住址", "离石区3-2-501"},
-                                         {"工资", "2050.10"},
-                                         {"电话", "0574-20271234"},
-                                         {"是否参保", "是"}}) {
-    INFO(title << " " << cell);
-    CHECK(result(title, cell) == "row insured");
-  }
-  CHECK(result("参保日期", "2028-06-01").find("from=B or to=B") != std::string::npos);
-  CHECK(result("参保日期", "2028-06-01", "from=B") == "row outside_product");
-  CHECK(result("变动日期", "2028-06-01") == "row outside_product");
-  CHECK(result("变动日期", "2028-06-01", "from=-") == "row insured");
+  CHECK(result("参保日期", "from=B") == "row outside_product");
+  CHECK(result("变动日期", "") == "row outside_product");
+  CHECK(result("变动日期", "from=-") == "row insured");
+}
+
+TEST_CASE("a line that a title refused stays refused in the workbook of refused lines") {
+  const Imported first = import_of("减员名单\n姓名,身份证号\n甲," + kAdult);
+  CHECK(first.results == "row row contrary_title");
+  CHECK(import_of(first.refused).results == "row contrary_title");
 }
 
 TEST_CASE("refused lines come back as a workbook that can be imported") {

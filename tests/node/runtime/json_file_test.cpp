@@ -12,13 +12,13 @@ std::string error_of(std::string_view file) {
   return text.error().context;
 }
 
-TEST_CASE("node: a JSON file is read however it was saved", "[json]") {
+TEST_CASE("node: a JSON file is in UTF-8, or has a byte-order mark", "[json]") {
   using std::string_view_literals::operator""sv;
   const std::string text = "{\"name\": \"保链\"}";
   CHECK(json_file_text(text).value() == text);
   CHECK(json_file_text("\xEF\xBB\xBF" + text).value() == text);
-  CHECK(json_file_text("{\"name\": \"\xB1\xA3\xC1\xB4\"}").value() == text);  // GB18030
-  CHECK(json_file_text("\xFF\xFE[\0\x31\0]\0"sv).value() == "[1]");           // UTF-16
+  CHECK_FALSE(json_file_text("{\"name\": \"\xB1\xA3\xC1\xB4\"}"));   // GB18030
+  CHECK(json_file_text("\xFF\xFE[\0\x31\0]\0"sv).value() == "[1]");  // UTF-16
   CHECK(json_file_text("\xFE\xFF\0[\0\x31\0]"sv).value() == "[1]");
 }
 

@@ -42,8 +42,6 @@ struct Source {
   std::string text;
 };
 
-bool is_high(char c) { return static_cast<unsigned char>(c) >= 0x80; }
-
 /// Whether the text has one resource on each line, as a file of a Bulk Data export.
 bool has_resource_lines(std::string_view text) {
   const std::size_t begin = std::min(text.find_first_not_of(" \t\r\n"), text.size());
@@ -52,31 +50,19 @@ bool has_resource_lines(std::string_view text) {
   return first.is_object() && first.contains("resourceType") && first["resourceType"] != "Bundle";
 }
 
-/// Joins the files of an export. Their encoding is recognised better in all of them together.
+/// Joins the files of an export. Requires: they are in UTF-8.
 Result<Source> joined(const std::vector<Source>& files) {
   Source all;
-  const Source* in_utf8 = nullptr;
-  const Source* in_other = nullptr;
   for (const Source& one : files) {
-    const auto text = fhir::to_utf8(one.text);
-    if (text && text->empty()) continue;  // only a byte-order mark
-    const bool is_utf16 = text && one.text.find('\0') != std::string::npos;
-    const std::string& part = is_utf16 ? *text : one.text;
-    if (!text || !part.ends_with(*text)) {
-      if (std::ranges::any_of(part, is_high)) in_other = &one;
-    } else if (fhir::has_three_bytes(part)) {
-      in_utf8 = &one;
-    }
-    if (all.text.size() + part.size() > fhir::kBundleBytesMax) {
+    if (one.text.empty()) continue;
+    if (all.text.size() + one.text.size() > fhir::kBundleBytesMax) {
       return fail(Errc::fhir_too_large, "the files have more than " +
                                             std::to_string(fhir::kBundleBytesMax) +
                                             " bytes together; report fewer stays at once");
     }
-    all.text += (all.text.empty() ? "" : "\n") + part;
+    all.text += (all.text.empty() ? "" : "\n") + one.text;
   }
-  if (in_utf8 == nullptr || in_other == nullptr) return all;
-  return fail(Errc::bad_json, in_utf8->file + " and " + in_other->file +
-                                  " have different encodings; save all files as UTF-8");
+  return all;
 }
 
 /// Several Bundles are reported one after the other. Files with one resource on each line refer to
@@ -88,15 +74,11 @@ Result<std::vector<Source>> read_files(const DischargeOptions& options) {
   for (const std::string& path : options.files) {
     auto bytes = fhir::read_bundle_file(path == "-" ? "/dev/stdin" : path);
     if (!bytes) return fail(bytes.error().code, path + ": " + bytes.error().context);
-    if (options.files.size() > 1) {
-      auto text = fhir::to_utf8(*bytes);
-      if (!text) {  // too short to show its encoding, or empty
-        text = *bytes;
-        std::ranges::replace_if(*text, is_high, '?');
-      }
-      // An export has an empty file for a type without resources.
-      const bool is_empty = text->find_first_not_of(" \t\r\n") == std::string::npos;
-      if (!is_empty) (has_resource_lines(*text) ? with_lines : other) = &path;
+    // An export has an empty file for a type without resources.
+    const auto is_empty = [&] { return bytes->find_first_not_of(" \t\r\n") == std::string::npos; };
+    if (options.files.size() > 1 && !is_empty()) {
+      if (auto text = fhir::to_utf8(*bytes)) *bytes = *std::move(text);
+      if (!is_empty()) (has_resource_lines(*bytes) ? with_lines : other) = &path;
     }
     out.push_back({path, *std::move(bytes)});
   }

@@ -63,6 +63,7 @@ Result<json> publish_code_table(const Context& context, const std::string& path,
       {"columns", options.choices.columns},
       {"rows", options.choices.rows},
       {"sheet", options.choices.sheet}};
+  if (!options.choices.encoding.empty()) asked["encoding"] = options.choices.encoding;
   if (!options.source_system.empty()) asked["source_system"] = options.source_system;
   if (!options.target_system.empty()) asked["target_system"] = options.target_system;
   TRY(ApiClient client, context.connect());

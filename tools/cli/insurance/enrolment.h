@@ -7,8 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "cli/persons/list_input.h"
 #include "cli/runtime/client.h"
 #include "formats/input/row_sources.h"
+#include "formats/input/table.h"
 #include "node/insurance/policies/enrolment_api.h"
 
 namespace CLI {
@@ -20,8 +22,7 @@ namespace baolian::cli {
 struct EnrolOptions {
   static constexpr std::size_t kPersonsOfCall = 1000;
   std::vector<std::string> persons;
-  std::string person_file;
-  input::TableChoices choices;
+  ListInput list;
   std::string codes_file;
   std::string product;
   std::string from;
@@ -45,6 +46,24 @@ struct EnrolOptions {
  private:
   std::map<std::string, std::string> codes_;
 };
+
+/// For a preview: the options of `policy enrol` or `policy import` that change a policy.
+template <typename Options>
+std::string enrolment_text(const Options& options) {
+  std::string out = "insure with product " + options.product;
+  const auto add = [&out](const char* words, const std::string& value) {
+    if (!value.empty()) out.append(words).append(value);
+  };
+  add(", version ", options.product_version == 0 ? "" : std::to_string(options.product_version));
+  add(", from ", options.from);
+  add(", to ", options.to);
+  add(", class ", options.premium_class);
+  add(", holder ", options.holder);
+  add(", consents until ", options.consent_to);
+  if (options.again) out += ", again";
+  if (options.new_policy_year) out += ", in a new policy year";
+  return input::printable(out);
+}
 
 /// Output that waits in a temporary file until the command has ended: millions of lines.
 class Spool {

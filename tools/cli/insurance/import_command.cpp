@@ -13,9 +13,8 @@
 #include <thread>
 
 #include "cli/insurance/enrolment.h"
-#include "cli/persons/person_file.h"
 #include "cli/runtime/commands.h"
-#include "cli/runtime/table_options.h"
+#include "cli/runtime/sender_commands.h"
 #include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
 #include "core/clock.h"
@@ -42,15 +41,13 @@ constexpr std::size_t kPartsUnderWayMax = 4;
 constexpr std::uint64_t kSlowPartMs = 8'000;
 constexpr std::uint32_t kPartPatienceMs = 40'000;
 
-struct ImportOptions {
-  std::string file;
+struct ImportOptions : ListInput {
   std::string product;
   std::uint32_t product_version = 0;  ///< 0: the newest that has the first day
   std::string from;
   std::string to;
   std::string consent_to;
   std::string premium_class;
-  input::TableChoices choices;
   std::string holder;
   std::string refused_file;
   bool is_check = false;
@@ -335,7 +332,12 @@ void print_list_counts(const input::ListCounts& counts, bool is_check) {
 Result<input::ListOutcome> run_list(const Context& context, ImportOptions& options,
                                     LineReport& report, ConsentAdvice& advice) {
   TRY(input::ListOptions rules, list_options(context, options));
-  TRY(input::PersonList::Open open, opener_of(options.file));
+  TRY(const node::TableFile file, node::TableFile::of_path(options.file));
+  // The check against a product's file needs no node.
+  if (ProductId::from_hex_text(options.product) || !options.choices.sender.empty()) {
+    TRY(options.choices, with_sender(context, options.choices, file.open));
+    rules.choices = options.choices;
+  }
   const bool shows = tools::ProgressBar::is_wanted();
   constexpr std::size_t kRowsOfProgress = 20'000;
   const auto watch = [&](const input::SheetRow& row, unsigned percent) {
@@ -344,13 +346,13 @@ Result<input::ListOutcome> run_list(const Context& context, ImportOptions& optio
     }
     return ok();
   };
-  const auto check = [&] {
-    auto checked = input::PersonList::check(open, rules, watch);
-    if (shows) tools::ProgressBar().clear();
-    return checked;
-  };
-  TRY(const input::PersonList list, with_question(context, options.file, rules.choices, check));
-  fmt::print(stderr, "{}", list.notes().summary());
+  auto checked = input::PersonList::check(file.open, rules, watch);
+  if (shows) tools::ProgressBar().clear();
+  TRY(const input::PersonList list, std::move(checked));
+  input::ListPreview preview = list.preview();
+  preview.action = enrolment_text(options);
+  TRY(confirm_preview(options, file, preview,
+                      options.is_check ? Asking::never : Asking::for_unknown));
   const auto show_line = [&](const input::ListLine& line) {
     report.add(line);
     advice.add_line(line);
@@ -436,7 +438,7 @@ void add_import_command(CLI::App& policy_group, Context& context) {
       "监护人身份证号, 缴费方式, 缴费人证件号, 增减, 区县. The whole list is checked first. Bad "
       "lines go to\n"
       "FILE.refused.xlsx, and the exit code is then 1. Repeating the command insures nobody "
-      "twice.\n\n"
+      "twice.\nIf an unknown column has content, a terminal asks, and a script needs --accept.\n\n"
       "Examples:\n"
       "  baolian policy import list.xlsx --product 9a… --from 2027-01-01 --to 2027-12-31\n"
       "  baolian policy import list.csv --check --product product.json \\\n"
@@ -453,8 +455,7 @@ void add_import_command(CLI::App& policy_group, Context& context) {
                       "last day of the consents; default two years after the cover");
   command->add_option("--premium-class", options->premium_class,
                       "of lines that name none; default the only one that fits the age");
-  add_table_options(*command, options->choices,
-                    {input::kListColumnNames.begin(), input::kListColumnNames.end()});
+  add_list_options(*command, *options, input::ListPurpose::imports);
   command->add_option("--holder", options->holder,
                       "the employer or school that takes out the policies");
   command->add_option("--refused", options->refused_file,

@@ -11,10 +11,8 @@
 #include "cli/persons/person_file.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
-#include "cli/runtime/table_options.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
-#include "formats/input/lists/list_frame.h"
 #include "formats/input/table.h"
 #include "node/insurance/policies/policies_api.h"
 #include "progress_bar.h"
@@ -26,31 +24,13 @@ using nlohmann::json;
 
 namespace {
 
-/// Scripts rely on it that `policy enrol` reads only the numbers, so other days do not stop it.
-Result<std::vector<std::string>> read_enrolled(const Context& context, const EnrolOptions& options,
-                                               const input::TableChoices& choices) {
-  TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(const auto opener, opener_of(options.person_file));
-  TRY(PersonFile file, PersonFile::open(input::with_totals(opener, input::LineAction::Kind::takes),
-                                        std::move(systems), {choices}));
-  input::TableNotes days = file.notes();
-  days.list().chosen.ignores_unread = true;
-  const auto first = input::read_day(options.from);
-  const auto last = input::read_day(options.to);
-  const auto watch = [&](const PersonFile::Line& line) {
-    if (line.reason.empty())
-      file.look_at(line, {input::LineAction::Kind::takes, first ? *first : 0, last ? *last : 0});
-    if (!first || !last) return;
-    input::look_at_unread(days, line.line, line.cells,
-                          {input::LineAction::Kind::insures, *first, *last, *first});
-  };
-  TRY(std::vector<std::string> out, persons_to_enrol(file, options.person_file, watch));
-  TRY(report_table(file.notes()));
-  if (!days.check()) {
-    fmt::print(stderr,
-               "warning: the list has days of its own, which this command does "
-               "not read; baolian policy import does\n");
-  }
+Result<std::vector<std::string>> read_enrolled(const Context& context,
+                                               const EnrolOptions& options) {
+  TRY(OpenList list, open_list(context, options.list, input::ListPurpose::enrols));
+  TRY(std::vector<std::string> out, persons_to_enrol(list.reader, options.list.file));
+  TRY(confirm_list(options.list, list,
+                   enrolment_text(options) + "; the list's own days and classes are not read",
+                   Asking::for_unknown));
   return out;
 }
 
@@ -78,9 +58,9 @@ struct ConsentCounts {
 void EnrolOptions::add_to(CLI::App& command) {
   command.add_option("--product", product, "product id")->required();
   command.add_option("--person", persons, "number of a person; may be repeated");
-  command.add_option("--person-file", person_file,
+  command.add_option("--person-file", list.file,
                      "file of numbers, one a line or a table; - = stdin");
-  add_table_options(command, choices, {"number"});
+  add_list_options(command, list, input::ListPurpose::enrols);
   command.add_option("--codes", codes_file,
                      "file of one-time codes, lines of person number and code; - = stdin");
   command.add_option("--from", from, "first day of cover")->required();
@@ -101,7 +81,7 @@ void EnrolOptions::add_to(CLI::App& command) {
 }
 
 Result<void> EnrolOptions::read(const Context& context) {
-  if (person_file == "-" && codes_file == "-") {
+  if (list.file == "-" && codes_file == "-") {
     return fail(Errc::bad_argument, "only one of --person-file and --codes can be stdin");
   }
   if (!persons.empty()) {
@@ -112,10 +92,8 @@ Result<void> EnrolOptions::read(const Context& context) {
       TRY(persons[i], check_person(systems, persons[i], option));
     }
   }
-  if (!person_file.empty()) {
-    input::TableChoices answered = choices;
-    const auto read = [&] { return read_enrolled(context, *this, answered); };
-    TRY(const std::vector<std::string> more, with_question(context, person_file, answered, read));
+  if (!list.file.empty()) {
+    TRY(const std::vector<std::string> more, read_enrolled(context, *this));
     persons.insert(persons.end(), more.begin(), more.end());
   }
   if (persons.empty()) {

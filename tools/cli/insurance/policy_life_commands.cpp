@@ -8,16 +8,10 @@
 #include <map>
 #include <optional>
 
+#include "cli/persons/list_input.h"
 #include "cli/persons/person_file.h"
 #include "cli/persons/person_key.h"
-#include "cli/runtime/table_options.h"
 #include "contracts/calendar.h"
-#include "core/normalized_text.h"
-#include "formats/input/lists/list_frame.h"
-#include "formats/input/lists/list_heading.h"
-#include "formats/input/lists/list_periods.h"
-#include "formats/input/sheet.h"
-#include "formats/input/table_cells.h"
 #include "ledger/genesis.h"
 #include "node/insurance/policies/policies_api.h"
 #include "progress_bar.h"
@@ -30,8 +24,9 @@ using nlohmann::json;
 constexpr std::size_t kLifeLinesOfCall = 200;
 constexpr std::size_t kLifeRefusalsShown = 20;
 
-using input::LineAction;
 using input::ListColumn;
+using input::ListPurpose;
+using input::ListRow;
 
 /// The "lines" of requests, with their places in a file.
 template <typename Line>
@@ -49,10 +44,9 @@ template <typename Line>
 struct NamedList {
   std::map<std::string, NamedLines<Line>> by_last_day;  ///< empty: the lines have none of their own
   json refused = json::array();
-  input::TableNotes notes;  ///< of a list of premiums or balances
 
-  void refuse(std::size_t place, const std::string& reason) {
-    refused.push_back({{"line", place}, {"reason", reason}});
+  void refuse(const ListRow& row) {
+    refused.push_back({{"line", row.row.line}, {"reason", row.note.reason()}});
   }
 };
 
@@ -60,11 +54,11 @@ using Payers = NamedList<v1::PremiumInput>;
 using Leavers = NamedList<v1::NamedPolicy>;
 using Balances = NamedList<v1::BalanceInput>;
 
-struct LifeListOptions {
-  std::string file;
-  input::TableChoices choices;
+struct LifeListOptions : ListInput {
   std::string product;
   std::string output;
+
+  std::string of_product() const { return product.empty() ? "" : ", of product " + product; }
 };
 
 struct EndOptions : LifeListOptions {
@@ -83,134 +77,94 @@ Error no_number_in(const std::string& path) {
   return fail(Errc::bad_argument, path + ": there is no person's number in it");
 }
 
-Result<input::OpenList> checking_opener(const std::string& path, LineAction::Kind kind) {
-  TRY(const auto opener, opener_of(path));
-  return input::with_totals(opener, kind);
-}
-
 Result<Payers> read_payers(const Context& context, const LifeListOptions& options) {
-  TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(const auto opener, checking_opener(options.file, LineAction::Kind::takes_premium));
-  TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems,
-                                        {options.choices, LineAction::Kind::takes_premium}));
-  const auto action = LineAction::on(LineAction::Kind::takes_premium, today_on(genesis));
+  TRY(OpenList list, open_list(context, options, ListPurpose::premiums));
   Payers out;
   while (true) {
-    TRY(const std::optional<PersonFile::Line> line, file.next());
-    if (!line) break;
-    if (line->person.empty()) {
-      out.refuse(line->line, line->reason);
+    TRY(const std::optional<ListRow> row, list.reader.next());
+    if (!row) break;
+    if (row->note) {
+      out.refuse(*row);
       continue;
     }
-    const auto paid =
-        input::paid_in_line(file.notes(), line->line, line->cells, genesis.minor_digits);
-    file.look_at(*line, action);
     auto& named = out.by_last_day[""];
-    named.add_person(line->line, line->person);
-    named.lines.back().paid_fen = paid;
+    named.add_person(row->row.line, row->person);
+    named.lines.back().paid_fen = row->paid;
   }
   if (out.by_last_day.empty() && out.refused.empty()) return no_number_in(options.file);
-  TRY(report_table(file.notes()));
-  out.notes = file.notes();
+  TRY(confirm_list(options, list, "record that the premiums were paid" + options.of_product()));
   return out;
 }
 
-/// An employer's list of changes also has persons who join or stay. They are left out of an end.
+/// The persons whose policies end, each with the last day.
 class LeaverList {
  public:
-  LeaverList(PersonFile& file, const EndOptions& options, const ledger::Genesis& genesis)
-      : file_(file),
+  LeaverList(OpenList& list, const EndOptions& options, const ledger::Genesis& genesis)
+      : list_(list),
         options_(options),
         today_(today_on(genesis)),
         utc_offset_(genesis.utc_offset_minutes) {}
 
-  static ListUse use_of(const EndOptions& options) {
-    if (options.reason == "unpaid" || options.reason == "no_consent") {
-      return {options.choices, LineAction::Kind::voids, {ListColumn::change}};
-    }
-    return {options.choices, LineAction::Kind::ends, {ListColumn::change, ListColumn::to}};
+  static ListPurpose purpose_of(const EndOptions& options) {
+    if (options.reason == "unpaid") return ListPurpose::unpaid;
+    if (options.reason == "no_consent") return ListPurpose::no_consent;
+    return options.reason == "death" ? ListPurpose::deaths : ListPurpose::ends;
   }
 
   Result<Leavers> read() {
-    const LineAction::Kind kind = use_of(options_).kind;
-    TRY(read_lines());
+    TRY(std::vector<ListRow> rows, read_rows());
     Leavers out;
-    for (const PersonFile::Line& line : lines_) {
-      if (has_changes_ && change_of(line) == input::ListedChange::joins_or_stays) {
-        file_.notes().leave_out(line.line, "joins or stays");
-        // A line that the column of changes decides cannot be missed.
-        if (file_.cell(line, ListColumn::change).value_or("").empty()) {
-          file_.look_at(line, {LineAction::Kind::leaves_alone});
-        }
+    for (ListRow& row : rows) {
+      const auto day = last_day_of(row);
+      if (!day) list_.reader.refuse(row, {input::LineCode::other, day.error().context});
+      if (!day || row.note) {
+        out.refuse(row);
         continue;
       }
-      const auto day = last_day_of(line);
-      if (!day) {
-        out.refuse(line.line, day.error().context);
-        continue;
-      }
-      LineAction action = LineAction::on(kind, *day);
-      action.is_death = options_.reason == "death";
-      file_.look_at(line, action);
-      const auto text = contracts::civil_date_text(static_cast<std::uint32_t>(*day));
-      out.by_last_day[own_day(line).empty() ? "" : text].add_person(line.line, line.person);
+      out.by_last_day[own_day(row).empty() ? "" : day_text(*day)].add_person(row.row.line,
+                                                                             row.person);
     }
-    TRY(report_table(file_.notes()));
-    if (!out.by_last_day.empty() || !out.refused.empty()) return out;
+    const std::string last_day = !options_.last_day.empty() ? options_.last_day
+                                 : has_days_                ? "that of each line"
+                                                            : day_text(today_);
+    TRY(confirm_list(options_, list_,
+                     fmt::format("end policies{}; reason: {}; last day: {}", options_.of_product(),
+                                 options_.reason, last_day)));
+    return out;
+  }
+
+ private:
+  static std::string day_text(std::int32_t day) {
+    return contracts::civil_date_text(static_cast<std::uint32_t>(day));
+  }
+  bool has_changes() const { return list_.reader.heading().has(ListColumn::change); }
+  std::string_view own_day(const ListRow& row) const {
+    return list_.reader.cell(row, ListColumn::to);
+  }
+
+  Result<std::vector<ListRow>> read_rows() {
+    std::vector<ListRow> out;
+    while (true) {
+      TRY(std::optional<ListRow> row, list_.reader.next());
+      if (!row) break;
+      has_days_ |= !own_day(*row).empty();
+      out.push_back(*std::move(row));
+    }
+    if (!out.empty()) return out;
+    if (!has_changes()) return no_number_in(options_.file);
     return fail(Errc::bad_argument,
                 options_.file + ": its column of changes names no person who leaves");
   }
 
- private:
-  Result<void> read_lines() {
-    input::EmptyChanges changes;
-    while (true) {
-      auto next = file_.next();
-      // The doubts about the lines are still to be added.
-      if (!next && input::is_doubt(next.error()) && !lines_.empty()) break;
-      TRY(std::optional<PersonFile::Line> line, std::move(next));
-      if (!line) break;
-      has_changes_ |=
-          file_.cell(*line, ListColumn::change) || change_of(*line) == input::ListedChange::leaves;
-      has_days_ |= !own_day(*line).empty();
-      if (!line->person.empty())
-        changes.look_at(line->line, file_.cell(*line, ListColumn::change).value_or(""));
-      lines_.push_back(*std::move(line));
-    }
-    changes.report(file_.notes(), options_.choices);
-    if (lines_.empty()) return no_number_in(options_.file);
-    return ok();
-  }
-
-  std::string_view own_day(const PersonFile::Line& line) const {
-    return file_.cell(line, ListColumn::to).value_or("");
-  }
-
-  input::ListedChange change_of(const PersonFile::Line& line) const {
-    const std::string_view change = file_.cell(line, ListColumn::change).value_or("");
-    if (input::listed_change(change) == input::ListedChange::unknown)
-      return input::ListedChange::unknown;
-    if (!input::leaving_mark(line.cells).empty()) return input::ListedChange::leaves;
-    // A line that cannot be read has no cells, and may be that of a leaver.
-    if (line.cells.empty()) return input::ListedChange::unknown;
-    return input::listed_change(change);
-  }
-
   /// Returns: why the line is refused.
-  Result<std::int32_t> last_day_of(const PersonFile::Line& line) const {
+  Result<std::int32_t> last_day_of(const ListRow& line) const {
     const auto refused = [](const std::string& why) { return fail(Errc::bad_argument, why); };
-    // A number with a wrong last character can have a policy, which must be able to end.
-    if (line.person.empty()) return refused(line.reason);
-    if (change_of(line) == input::ListedChange::unknown) {
-      return refused(
-          "the column of changes says neither that the person joins nor leaves; write 减员");
-    }
     const auto named = input::read_day(options_.last_day);
     const std::string_view own = own_day(line);
     const bool is_death = options_.reason == "death";
     if (own.empty()) {
       // In a list of all employees, only those who leave have a day.
-      if (has_days_ && !(named && has_changes_))
+      if (has_days_ && !(named && has_changes()))
         return refused("the line has no last day; write it");
       if (is_death && !named) return refused("name the day of death with --last-day");
       return named ? *named : today_;
@@ -227,12 +181,10 @@ class LeaverList {
         "use --columns to=- with --last-day");
   }
 
-  PersonFile& file_;
+  OpenList& list_;
   const EndOptions& options_;
   const std::int32_t today_;
   const int utc_offset_;
-  std::vector<PersonFile::Line> lines_;
-  bool has_changes_ = false;
   bool has_days_ = false;
 };
 
@@ -292,18 +244,10 @@ Result<void> check_new_output(const std::string& path) {
   return fail(Errc::already_exists, path + " exists; name another --output");
 }
 
-template <typename Route, typename Line>
-Result<json> send_with_period(Context& context, const LifeListOptions& options,
-                              NamedList<Line>& list) {
-  v1::ListPeriod period;
-  node::api::read_json(input::period_of_policies(list.notes), period);
-  return send_named<Route>(context, {.period = period, .product = options.product}, list,
-                           options.output);
-}
-
 Result<json> receive_list(Context& context, const LifeListOptions& options) {
-  TRY(Payers named, read_payers(context, options));
-  return send_with_period<v1::ReceivePremiums>(context, options, named);
+  TRY(const Payers named, read_payers(context, options));
+  return send_named<v1::ReceivePremiums>(context, {.product = options.product}, named,
+                                         options.output);
 }
 
 Result<json> end_overdue(Context& context, v1::EndPolicies::In in) {
@@ -367,10 +311,8 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   if (!options.evidence.key.file.empty()) return end_with_key(context, options, std::move(in));
   if (options.policy.empty()) {
     TRY(const ledger::Genesis genesis, context.genesis());
-    const ListUse use = LeaverList::use_of(options);
-    TRY(const auto opener, checking_opener(options.file, use.kind));
-    TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems, use));
-    TRY(const Leavers leavers, LeaverList(file, options, genesis).read());
+    TRY(OpenList list, open_list(context, options, LeaverList::purpose_of(options)));
+    TRY(const Leavers leavers, LeaverList(list, options, genesis).read());
     return send_named<v1::EndPolicies>(context, in, leavers, options.output);
   }
   Leavers named;
@@ -386,76 +328,27 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   return fail(Errc::rejected, text_at(out["refused"][0], "reason"));
 }
 
-/// The columns of a table of balances, by the names of the request's members.
-std::map<std::string, std::size_t> balance_columns(const std::vector<std::string>& heading) {
-  static const std::multimap<std::string, std::string> kHeadings = {
-      {"person", "person"},
-      {"person", "身份证号"},
-      {"person", "证件号码"},
-      {"person", "公民身份号码"},
-      {"liability", "liability"},
-      {"liability", "责任"},
-      {"expense_fen", "expense"},
-      {"expense_fen", "累计费用"},
-      {"paid_fen", "paid"},
-      {"paid_fen", "已赔付"},
-      {"paid_fen", "累计赔付金额"},
-      {"expense_fen", "累计合规费用"},
-      {"pre_existing_fen", "pre_existing"},
-      {"pre_existing_fen", "既往症费用"}};
-  std::map<std::string, std::size_t> out;
-  for (std::size_t column = 0; column < heading.size(); ++column) {
-    std::string title = normalized(heading[column]);
-    input::replace_all(title, "(元)", "");
-    for (const auto& [member, word] : kHeadings) {
-      if (title == normalized(word)) out.emplace(member, column);
-    }
-  }
-  return out;
-}
-
-constexpr std::array<std::string_view, 5> kBalanceMeanings{"person", "liability", "expense", "paid",
-                                                           "pre_existing"};
-
-bool has_balances(const std::map<std::string, std::size_t>& columns) {
-  return columns.contains("person") && columns.contains("expense_fen") &&
-         columns.contains("paid_fen");
-}
-
-std::map<std::string, std::size_t> use_balance_columns(input::Sheet& sheet) {
-  auto out = balance_columns(sheet.heading().value_or(input::SheetRow()).cells);
-  for (const std::string_view meaning : kBalanceMeanings) {
-    const bool is_amount = meaning != "person" && meaning != "liability";
-    const std::string member = fmt::format("{}{}", meaning, is_amount ? "_fen" : "");
-    std::vector<std::size_t> found;
-    if (const auto known = out.extract(member)) found.push_back(known.mapped());
-    found = sheet.use(meaning, found, is_amount ? input::Holds::amount : input::Holds::text);
-    if (found.size() > 1) return {};
-    if (!found.empty()) out[member] = found[0];
-  }
-  return out;
-}
-
-Result<v1::SumsInput> read_balance_row(const input::SheetRow& row,
-                                       const std::map<std::string, std::size_t>& columns,
-                                       unsigned minor_digits) {
-  if (!row.fault.empty()) return fail(Errc::bad_argument, row.fault);
+Result<v1::SumsInput> read_balance_row(const OpenList& list, const ListRow& row) {
+  if (row.note) return fail(Errc::bad_argument, row.note.reason());
   v1::SumsInput out;
-  const std::map<std::string, std::optional<std::uint64_t>*> sums = {
-      {"liability", &out.liability},
-      {"expense_fen", &out.expense_fen},
-      {"pre_existing_fen", &out.pre_existing_fen},
-      {"paid_fen", &out.paid_fen}};
-  for (const auto& [member, column] : columns) {
-    const bool may_be_empty = member == "liability" || member == "pre_existing_fen";
-    if (member == "person" || (may_be_empty && row.cell(column).empty())) continue;
+  const std::map<ListColumn, std::optional<std::uint64_t>*> sums = {
+      {ListColumn::liability, &out.liability},
+      {ListColumn::expense, &out.expense_fen},
+      {ListColumn::pre_existing, &out.pre_existing_fen},
+      {ListColumn::paid, &out.paid_fen}};
+  for (const auto& [column, sum] : sums) {
+    const std::string_view cell = list.reader.cell(row, column);
+    if (cell.empty() && (column == ListColumn::liability || column == ListColumn::pre_existing))
+      continue;
     const auto value =
-        input::read_amount(row.cell(column), member == "liability" ? 0 : minor_digits);
+        input::read_amount(cell, column == ListColumn::liability ? 0 : list.use.minor_digits);
     if (!value) {
       return fail(Errc::bad_argument,
-                  "column " + input::column_letters(column) + ": " + value.error().context);
+                  fmt::format("column {}: {}",
+                              input::column_letters(list.reader.heading().of(column).front()),
+                              value.error().context));
     }
-    *sums.at(member) = *value;
+    *sum = *value;
   }
   return out;
 }
@@ -463,77 +356,53 @@ Result<v1::SumsInput> read_balance_row(const input::SheetRow& row,
 /// One bad row stops all: the other rows of its person would give a wrong balance, for good.
 Result<Balances> read_balances(const Context& context, const LifeListOptions& options) {
   const std::string& path = options.file;
-  TRY(const ledger::Genesis genesis, context.genesis());
-  const auto is_heading = [](const std::vector<std::string>& cells) {
-    return has_balances(balance_columns(cells));
-  };
-  input::TableRules rules = input::list_rules(options.choices, LineAction::Kind::sets_sums);
-  rules.meanings = {kBalanceMeanings.begin(), kBalanceMeanings.end()};
-  TRY(const auto opener, checking_opener(path, LineAction::Kind::sets_sums));
-  TRY(input::Sheet sheet, opener(is_heading, rules));
-  const auto columns = use_balance_columns(sheet);
-  if (!has_balances(columns)) {
+  TRY(OpenList list, open_list(context, options, ListPurpose::balances));
+  const input::ListHeading& heading = list.reader.heading();
+  if (!heading.has(ListColumn::expense) || !heading.has(ListColumn::paid)) {
     return fail(Errc::bad_argument, path +
                                         " needs the columns person, expense and paid; name others "
                                         "as in --rows heading=1 --columns paid=C");
   }
-  const auto action = LineAction::on(LineAction::Kind::sets_sums, today_on(genesis));
-  Balances list;
-  auto& out = list.by_last_day[""];
+  Balances balances;
+  auto& out = balances.by_last_day[""];
   std::map<std::string, std::size_t> lines_of_persons;
   while (true) {
-    TRY(const std::optional<input::SheetRow> row, sheet.next());
+    TRY(const std::optional<ListRow> row, list.reader.next());
     if (!row) break;
-    if (!row->is_data) continue;
-    const std::string place = fmt::format("{}: line {}", path, row->line);
-    const auto person = check_person(genesis.person_id_systems,
-                                     std::string(row->cell(columns.at("person"))), place);
-    if (!person && input::is_about_list(row->cells)) {
-      sheet.notes().leave_out(row->line, "no person");
-      continue;
-    }
-    auto sums = read_balance_row(*row, columns, genesis.minor_digits);
+    const auto sums = read_balance_row(list, *row);
     if (!sums) {
-      return fail(Errc::bad_argument, place + ": " + sums.error().context + "; nothing was sent");
+      return fail(Errc::bad_argument, fmt::format("{}: line {}: {}; nothing was sent", path,
+                                                  row->row.line, sums.error().context));
     }
-    if (!person) return person.error();
-    input::look_at_unread(sheet.notes(), row->line, row->cells, action);
-    const auto [at, is_new] = lines_of_persons.emplace(*person, out.lines.size());
-    if (is_new) out.add_person(row->line, *person);
+    const auto [at, is_new] = lines_of_persons.emplace(row->person, out.lines.size());
+    if (is_new) out.add_person(row->row.line, row->person);
     out.lines[at->second].sums.push_back(*sums);
   }
   if (out.lines.empty()) return fail(Errc::bad_argument, path + ": there is no balance in it");
-  TRY(report_table(sheet.notes()));
-  list.notes = sheet.notes();
-  return list;
+  TRY(confirm_list(options, list, "prepare the balances of policies" + options.of_product()));
+  return balances;
 }
 
 Result<json> prepare_balance_file(Context& context, const LifeListOptions& options) {
   TRY(check_new_output(options.output));
-  TRY(Balances named, read_balances(context, options));
-  return send_with_period<v1::PrepareBalances>(context, options, named);
+  TRY(const Balances named, read_balances(context, options));
+  return send_named<v1::PrepareBalances>(context, {.product = options.product}, named,
+                                         options.output);
 }
 
-struct PayeeOptions {
+struct PayeeOptions : ListInput {
   std::string policy;
-  std::string file;
-  input::TableChoices choices;
   std::string form;
 };
 
 Result<json> name_payee(Context& context, const PayeeOptions& options) {
-  TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(const auto opener, checking_opener(options.file, LineAction::Kind::takes));
-  TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems, {options.choices}));
-  const auto watch = [&](const PersonFile::Line& line) {
-    file.look_at(line, LineAction::on(LineAction::Kind::insures, today_on(genesis)));
-  };
-  TRY(const std::vector<std::string> persons, persons_to_enrol(file, options.file, watch));
+  TRY(OpenList list, open_list(context, options, ListPurpose::one_person));
+  TRY(const std::vector<std::string> persons, persons_to_enrol(list.reader, options.file));
   if (persons.size() != 1) {
     return fail(Errc::bad_argument, fmt::format("{}: one person is needed, there are {}",
                                                 options.file, persons.size()));
   }
-  TRY(report_table(file.notes()));
+  TRY(confirm_list(options, list, "name the payee for policy " + options.policy));
   return context.call<v1::SetPayee>(options.policy,
                                     {.person = {persons.front()}, .form = options.form});
 }
@@ -558,16 +427,16 @@ void add_end_command(CLI::App& group, Context& context) {
       "  alive       takes a mistaken death back, with --form and --output. That\n"
       "              restores the policies, as does a later day of death\n"
       "  request     the person wants it: --code-file, --person-key, or --form and --output\n"
-      "If a list marks persons as leaving (减员), only these count. A column such as 离职日期 or\n"
+      "If a list has a column of changes, only those who leave (减员) count. A column 离职日期 or\n"
       "变动日期 gives each line its last day. Repeating is safe.\n\n"
       "Examples:\n  baolian policy end --all --reason unpaid\n"
       "  baolian policy end --person-file leavers.csv --reason left --last-day 2027-06-30\n"
       "  baolian policy end 7c1e --reason death --last-day 2027-03-02 --form S-17 --output "
       "end.json");
-  auto* options = add_action<EndOptions>(*command, context, asking(end_named), print_changed);
+  auto* options = add_action<EndOptions>(*command, context, end_named, print_changed);
   command->add_option("policy", options->policy, "its id");
   command->add_option("--person-file", options->file, "list of persons; - = stdin");
-  add_table_options(*command, options->choices, {"number", "to", "change"});
+  add_list_options(*command, *options, ListPurpose::ends);
   command->add_flag("--all", options->all, "all whose time to pay or to consent is over");
   command->add_option("--reason", options->reason, "why")
       ->required()
@@ -652,11 +521,11 @@ void add_payee_command(CLI::App& group, Context& context) {
       "A data officer proposes the payee. It counts when a second member gives the same number.\n"
       "It counts for all policies of the insured person here, also for later renewals.\n\n"
       "Example:\n  baolian policy payee 7c1e --person-file heir.txt --form G-2027-114");
-  auto* options = add_action<PayeeOptions>(*command, context, asking(name_payee), print_payee);
+  auto* options = add_action<PayeeOptions>(*command, context, name_payee, print_payee);
   command->add_option("policy", options->policy, "its id")->required();
   command->add_option("--person-file", options->file, "file with the payee's number; - = stdin")
       ->required();
-  add_table_options(*command, options->choices, {"number"});
+  add_list_options(*command, *options, ListPurpose::one_person);
   command->add_option("--form", options->form, "number of the paper that names the payee");
 }
 
@@ -741,9 +610,9 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
   received->footer(
       "After the first day of a policy, its cover begins tomorrow. Repeating is safe.\n\n"
       "Example:\n  baolian policy received paid.csv");
-  auto* paid = add_action<LifeListOptions>(*received, context, asking(receive_list), print_changed);
+  auto* paid = add_action<LifeListOptions>(*received, context, receive_list, print_changed);
   received->add_option("file", paid->file, "list of the insured persons; - = stdin")->required();
-  add_table_options(*received, paid->choices, {"number"});
+  add_list_options(*received, *paid, ListPurpose::premiums);
   received->add_option("--product", paid->product, "only policies of this product");
 
   add_end_command(policy_group, context);
@@ -757,10 +626,9 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
       "An officer of the bureau signs the output (policy approve), then it is sent\n"
       "(policy send).\n\nExample:\n  baolian policy set-balances spring.csv --output "
       "balances.json");
-  auto* sums =
-      add_action<LifeListOptions>(*balances, context, asking(prepare_balance_file), print_changed);
+  auto* sums = add_action<LifeListOptions>(*balances, context, prepare_balance_file, print_changed);
   balances->add_option("file", sums->file, "the table; - = stdin")->required();
-  add_table_options(*balances, sums->choices, {kBalanceMeanings.begin(), kBalanceMeanings.end()});
+  add_list_options(*balances, *sums, ListPurpose::balances);
   balances->add_option("--product", sums->product, "only policies of this product");
   balances->add_option("--output", sums->output, "the file to write")->required();
 

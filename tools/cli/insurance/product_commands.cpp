@@ -18,6 +18,7 @@
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/money.h"
+#include "formats/fhir/text_encoding.h"
 #include "formats/input/code_map_json.h"
 #include "formats/input/code_table.h"
 #include "formats/input/product_file.h"
@@ -386,7 +387,8 @@ Result<json> explain(const ExplainOptions& options) {
   fhir.person_id_systems = fhir::chain_person_id_systems(options.person_id_systems);
   fhir.currency = product.currency;
   fhir.minor_digits = product.minor_digits;
-  TRY(const std::string bundle, read_text(options.bill, fhir::kBundleBytesMax));
+  TRY(const std::string bytes, read_text(options.bill, fhir::kBundleBytesMax));
+  TRY(const std::string bundle, fhir::to_utf8(bytes, options.table.encoding));
   TRY(fhir::DischargeFile file, fhir::read_discharges(bundle, fhir));
   TRY(const std::uint16_t engine, engine_of(product, file, options));
   if (engine >= 5) std::ranges::stable_sort(file.discharges, {}, place_of_discharge);

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "cli/insurance/figures_commands.h"
+#include "cli/runtime/table_options.h"
 #include "core/normalized_text.h"
 #include "formats/input/sheet.h"
 #include "formats/input/table.h"
@@ -23,6 +24,7 @@ struct StatisticsOptions {
   std::string product;
   std::uint32_t version = 0;
   std::string population;
+  std::string encoding;
 };
 
 struct CountyPopulation {
@@ -33,11 +35,11 @@ struct CountyPopulation {
 using Population = std::map<std::string, CountyPopulation>;
 
 /// The first column has the county, the second its inhabitants. Rows above them are headings.
-Result<Population> read_population(const std::string& path) {
+Result<Population> read_population(const std::string& path, const std::string& encoding) {
   const auto is_first = [](const std::vector<std::string>& cells) {
     return cells.size() >= 2 && !cells[0].empty() && input::read_amount(cells[1], 0).has_value();
   };
-  TRY(input::Sheet sheet, input::Sheet::open(path, is_first));
+  TRY(input::Sheet sheet, input::Sheet::open(path, is_first, {.choices = {.encoding = encoding}}));
   if (!sheet.heading()) {
     return fail(
         Errc::bad_argument,
@@ -69,7 +71,7 @@ void add_participation(json& place, std::uint64_t inhabitants) {
 Result<json> product_statistics(Context& context, const StatisticsOptions& options) {
   Population population;
   if (!options.population.empty()) {
-    TRY(population, read_population(options.population));
+    TRY(population, read_population(options.population, options.encoding));
   }
   TRY(json out, context.get("/v1/products/" + options.product + "/statistics" +
                             (options.version == 0 ? std::string()
@@ -198,6 +200,7 @@ void add_statistics_command(CLI::App& product_group, Context& context) {
                       "only the persons and the premium of this version");
   command->add_option("--population", options->population,
                       "table (CSV or .xlsx) of counties and their inhabitants");
+  add_encoding_option(*command, options->encoding);
 }
 
 }  // namespace baolian::cli

@@ -1,19 +1,17 @@
 // What an attestor does beside taking down consents: one-time codes, the bureau's lists of persons
 // who agreed, and persons' keys that were registered without evidence.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
 
+#include "cli/persons/list_input.h"
 #include "cli/persons/person_file.h"
 #include "cli/records/reported_rows.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
-#include "cli/runtime/table_options.h"
-#include "contracts/calendar.h"
-#include "formats/input/lists/list_frame.h"
 #include "formats/input/table.h"
-#include "ledger/genesis.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {
@@ -123,15 +121,14 @@ class ListImport {
  public:
   ListImport(ApiClient client, json body) : client_(std::move(client)), body_(std::move(body)) {}
 
-  Result<void> add(PersonFile::Line line) {
-    if (line.person.empty()) {
-      refuse(line.line, std::move(line.reason));
+  Result<void> add(const input::ListRow& row, std::string_view guardian) {
+    if (row.note) {
+      refuse(row.row.line, row.note.reason());
       return ok();
     }
-    persons_.push_back(line.guardian.empty()
-                           ? json(line.person)
-                           : json{{"value", line.person}, {"guardian", line.guardian}});
-    places_.push_back(line.line);
+    persons_.push_back(guardian.empty() ? json(row.person)
+                                        : json{{"value", row.person}, {"guardian", guardian}});
+    places_.push_back(row.row.line);
     return persons_.size() < kPersonsOfPart ? Result<void>(ok()) : send();
   }
   Result<void> send() {
@@ -180,49 +177,42 @@ class ListImport {
   tools::ProgressBar progress_;
 };
 
-struct AgreedOptions {
+struct AgreedOptions : ListInput {
   ScopeOptions scope;
-  std::string file;
   std::string agreed_on;
-  input::TableChoices choices;
 };
 
 /// The list is sent in parts, so all of it is checked in a reading of its own.
-Result<PersonFile> checked_agreements(const Context& context, const AgreedOptions& options) {
+Result<input::ListReader> checked_agreements(const Context& context, const AgreedOptions& options) {
   constexpr std::size_t kLinesOfProgress = 20'000;
-  TRY(const ledger::Genesis genesis, context.genesis());
-  const std::vector<std::string>& systems = genesis.person_id_systems;
-  TRY(const auto opener, opener_of(options.file));
-  const ListUse use{
-      options.choices, input::LineAction::Kind::consents, {input::ListColumn::guardian}};
-  const auto today =
-      static_cast<std::int32_t>(contracts::civil_day(now_ms(), genesis.utc_offset_minutes));
-  const auto to = input::read_day(options.scope.to);
-  const input::LineAction action{use.kind, today, to ? *to : INT32_MAX};
-  TRY(PersonFile file, PersonFile::open(input::with_totals(opener, use.kind), systems, use));
+  TRY(OpenList list, open_list(context, options, input::ListPurpose::consents));
   const bool shows = tools::ProgressBar::is_wanted();
   while (true) {
-    TRY(const std::optional<PersonFile::Line> line, file.next());
-    if (!line) break;
-    if (!line->person.empty()) file.look_at(*line, action);
-    if (shows && line->line % kLinesOfProgress == 0)
-      tools::ProgressBar().show("lines checked", line->line, 0);
+    TRY(const std::optional<input::ListRow> row, list.reader.next());
+    if (!row) break;
+    if (shows && row->row.line % kLinesOfProgress == 0)
+      tools::ProgressBar().show("lines checked", row->row.line, 0);
   }
   if (shows) tools::ProgressBar().clear();
-  TRY(report_table(file.notes()));
-  return PersonFile::open(opener, systems, use);
+  const ScopeOptions& scope = options.scope;
+  TRY(confirm_list(options, list,
+                   fmt::format("record consents{} for {} until {} ({}; {}; up to level {})",
+                               options.agreed_on.empty() ? "" : " of " + options.agreed_on,
+                               scope.grantee, scope.to, fmt::join(scope.purposes, ", "),
+                               fmt::join(scope.classes, ", "), scope.level)));
+  return input::ListReader::open(list.file.open, list.use);
 }
 
 Result<json> take_list(Context& context, const AgreedOptions& options) {
   TRY(json body, options.scope.body(context));
   if (!options.agreed_on.empty()) body["agreed_on"] = options.agreed_on;
-  TRY(PersonFile file, checked_agreements(context, options));
+  TRY(input::ListReader file, checked_agreements(context, options));
   TRY(ApiClient client, context.connect());
   ListImport list(std::move(client), std::move(body));
   while (true) {
-    TRY(std::optional<PersonFile::Line> line, file.next());
-    if (!line) break;
-    TRY(list.add(*std::move(line)));
+    TRY(const std::optional<input::ListRow> row, file.next());
+    if (!row) break;
+    TRY(list.add(*row, file.cell(*row, input::ListColumn::guardian)));
   }
   TRY(list.send());
   json out = list.summary();
@@ -251,14 +241,16 @@ void add_agreed(CLI::App& group, Context& context) {
       "confirms a person who has withdrawn from it. --agreed-on is the day of the list; without "
       "it,\n"
       "the day on which this bureau first had the person on a list counts.\n"
-      "For a child, a column such as 监护人身份证号 has the number of the guardian who agreed.\n\n"
+      "For a child, a column such as 监护人身份证号 has the number of the guardian who agreed.\n"
+      "A terminal shows what was read, and asks. A script needs --accept if an unknown column has\n"
+      "content.\n\n"
       "Examples:\n  baolian consent agreed persons.csv --grantee 3f… --to 2028-12-31\n"
       "  baolian consent agreed - --grantee 3f… --to 2028-12-31 --agreed-on 2026-11-30 < list.txt");
-  auto* options = add_action<AgreedOptions>(*command, context, asking(take_list), print_taken);
+  auto* options = add_action<AgreedOptions>(*command, context, take_list, print_taken);
   command->add_option("file", options->file, "the list; - = stdin")->required();
   options->scope.add_to(*command);
   command->add_option("--agreed-on", options->agreed_on, "day on which the list was drawn up");
-  add_table_options(*command, options->choices, {"number", "guardian"});
+  add_list_options(*command, *options, input::ListPurpose::consents);
 }
 
 void print_keys(const json& answer) {

@@ -4,13 +4,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <filesystem>
 
 #include "attestation/person_number.h"
-#include "cli/runtime/terminal.h"
 #include "formats/fhir/person_number.h"
-#include "formats/input/row_sources.h"
-#include "formats/input/table_cells.h"
 #include "ledger/genesis.h"
 #include "node/persons/attestation/authorization_codes.h"
 #include "vault/subject_keys.h"
@@ -29,15 +25,15 @@ struct CodeLine {
 };
 
 /// The code in a line with a person's number.
-CodeLine find_code(PersonFile::Line line) {
+CodeLine find_code(input::ListRow line) {
   constexpr std::size_t kCodeLike = 10;  // characters: fewer are a name or a date
   CodeLine out{std::move(line.person), "", ""};
-  if (out.person.empty()) {
-    out.reason = std::move(line.reason);
+  if (line.note) {
+    out.reason = line.note.reason();
     return out;
   }
   std::string error = "the line has no code";
-  for (const auto& cell : line.cells) {
+  for (const auto& cell : line.row.cells) {
     const std::string text = vault::normalize_person_id(cell);
     if (text == out.person || text.size() < kCodeLike) continue;
     const auto code = node::read_code(text);
@@ -55,84 +51,47 @@ CodeLine find_code(PersonFile::Line line) {
 
 /// For a file whose command has no options for tables.
 Error without_options(Error error, const std::string& path) {
-  if (input::has_any(error.context, {"--rows", "--sheet", "--columns"})) {
+  if (input::has_any(error.context, {"--rows", "--sheet", "--columns", "--encoding"})) {
     error.context +=
         fmt::format(". These options do not apply to {}: remove from it what is not meant", path);
   }
   return error;
 }
 
+Result<input::ListReader> open_plain_list(const Context& context, const std::string& path,
+                                          input::ListPurpose purpose) {
+  TRY(std::vector<std::string> systems, person_systems(context));
+  auto out = input::ListReader::open(std::bind_front(&input::Sheet::open, path),
+                                     {.purpose = purpose, .systems = std::move(systems)});
+  if (!out) return without_options(out.error(), path);
+  return out;
+}
+
 }  // namespace
-
-Result<input::PersonList::Open> opener_of(const std::string& path) {
-  std::error_code ignored;
-  if (path != "-" && !std::filesystem::is_fifo(path, ignored)) {
-    return input::PersonList::Open(
-        [path](const input::IsHeading& is_heading, const input::TableRules& rules) {
-          return input::Sheet::open(path, is_heading, rules);
-        });
-  }
-  const std::string name = path == "-" ? "standard input" : path;
-  const input::OpenFile file(path == "-" ? stdin : std::fopen(path.c_str(), "rb"));
-  if (!file) return fail(Errc::io_failed, "cannot open " + path);
-  const auto bytes = std::make_shared<std::string>();
-  for (bool has_more = true; has_more;) {
-    TRY(has_more, input::read_piece(file.get(), name, *bytes));
-  }
-  return input::PersonList::Open(
-      [bytes, name](const input::IsHeading& is_heading, const input::TableRules& rules) {
-        return input::Sheet::of_bytes(*bytes, name, is_heading, rules);
-      });
-}
-
-Result<void> ask_about_list(const Context& context, const std::string& path, const Error& stop,
-                            input::TableChoices& choices) {
-  std::error_code ignored;
-  if (!input::is_question(stop) || context.json || !can_ask_user() ||
-      !std::filesystem::is_regular_file(path, ignored))
-    return stop;
-  std::string places = stop.context.substr(stop.context.find("; "));
-  input::replace_all(places, "; ", "\n  ");
-  if (!user_agrees("The command cannot tell what these parts of the list mean:" + places +
-                   "\nGo on as if they were not there?"))
-    return fail(Errc::bad_argument, "nothing was sent");
-  choices.rows.insert(0, fmt::format("{},", input::kIgnoreUnread));
-  return ok();
-}
-
-Result<void> report_table(const input::TableNotes& notes) {
-  TRY(notes.check());
-  fmt::print(stderr, "{}", notes.summary());
-  return ok();
-}
 
 Result<std::vector<std::string>> person_systems(const Context& context) {
   TRY(ledger::Genesis genesis, context.genesis());
   return std::move(genesis.person_id_systems);
 }
 
-Result<std::vector<std::string>> persons_to_enrol(
-    PersonFile& file, const std::string& path,
-    const std::function<void(const PersonFile::Line&)>& watch) {
+Result<std::vector<std::string>> persons_to_enrol(input::ListReader& list,
+                                                  const std::string& path) {
   std::vector<std::string> out;
   std::map<std::size_t, std::string> refused;
   std::vector<std::size_t> zeros;
   while (true) {
-    auto next = file.next();
-    // No answer would help a list with a bad line.
-    if (!next && input::is_question(next.error()) && (!refused.empty() || out.empty())) break;
-    TRY(std::optional<PersonFile::Line> line, std::move(next));
-    if (!line) break;
-    if (watch) watch(*line);
-    if (line->may_be_rounded) zeros.push_back(line->line);
-    if (line->reason.empty()) {
-      out.push_back(std::move(line->person));
+    TRY(std::optional<input::ListRow> row, list.next());
+    if (!row) break;
+    if (row->ends_in_zeros) zeros.push_back(row->row.line);
+    if (row->note) {
+      refused.emplace(row->row.line, row->note.reason());
     } else {
-      refused.emplace(line->line, std::move(line->reason));
+      out.push_back(std::move(row->person));
     }
   }
   if (input::are_rounded(zeros.size(), out.size() + refused.size())) {
-    for (const std::size_t line : zeros) refused.emplace(line, node::kRoundedNumber);
+    for (const std::size_t line : zeros)
+      refused.emplace(line, input::LineNote{input::LineCode::rounded}.reason());
   }
   if (!refused.empty()) {
     std::string shown;
@@ -164,11 +123,10 @@ Result<std::string> read_one_person(const Context& context, const std::string& n
   }
   note_mistyped_number(number);
   if (path.empty()) return number;  // the node checks it
-  TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file, PersonFile::open(path, std::move(systems)));
+  TRY(input::ListReader file, open_plain_list(context, path, input::ListPurpose::one_person));
   const auto read = persons_to_enrol(file, path);
   if (!read) return without_options(read.error(), path);
-  TRY(report_table(file.notes()));
+  fmt::print(stderr, "{}", file.notes().summary());
   const std::vector<std::string>& persons = *read;
   if (persons.size() != 1) {
     return fail(Errc::bad_argument,
@@ -179,15 +137,14 @@ Result<std::string> read_one_person(const Context& context, const std::string& n
 
 Result<std::map<std::string, std::string>> read_codes(const Context& context,
                                                       const std::string& path) {
-  TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file, PersonFile::open(path, std::move(systems), {.has_codes = true}));
+  TRY(input::ListReader file, open_plain_list(context, path, input::ListPurpose::codes));
   std::map<std::string, std::string> out;
   while (true) {
     auto next = file.next();
     if (!next) return without_options(next.error(), path);
-    std::optional<PersonFile::Line>& line = *next;
+    std::optional<input::ListRow>& line = *next;
     if (!line) break;
-    const std::size_t number = line->line;
+    const std::size_t number = line->row.line;
     const CodeLine found = find_code(*std::move(line));
     if (!found.reason.empty()) {
       return fail(Errc::bad_argument,

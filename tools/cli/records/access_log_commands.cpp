@@ -9,6 +9,7 @@
 
 #include "cli/audit/audit_query.h"
 #include "cli/persons/person_file.h"
+#include "cli/runtime/sender_commands.h"
 #include "cli/runtime/table_options.h"
 #include "contracts/calendar.h"
 #include "formats/access_log/lists.h"
@@ -19,6 +20,7 @@
 #include "ledger/genesis.h"
 #include "net/http_target.h"
 #include "node/runtime/api/api_answer.h"
+#include "node/runtime/senders/table_file.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {
@@ -57,6 +59,8 @@ struct LogOptions {
     add("columns", fmt::format("{}", fmt::join(all, ",")));
     add("rows", table.rows);
     add("sheet", table.sheet);
+    add("encoding", table.encoding);
+    add("sender", table.sender);
     add("send", sends ? "1" : "");
     add("replace", replaces ? "1" : "");
     return out;
@@ -115,8 +119,14 @@ Result<json> report_system(const Context& context, const LogOptions& options) {
   return context.post(options.target("/report"), json::object());
 }
 
-Result<json> send_log(Context& context, const LogOptions& options) {
+Result<input::TableChoices> choices_for_file(const Context& context, const LogOptions& options,
+                                             std::string_view bytes) {
+  return with_sender(context, options.table, node::TableFile::of_bytes(bytes, options.file).open);
+}
+
+Result<json> send_log(Context& context, LogOptions options) {
   TRY(const std::string bytes, read_text_file(options.file, access_log::kFileBytesMax));
+  TRY(options.table, choices_for_file(context, options, bytes));
   const auto genesis = context.genesis();
   const std::int16_t zone = genesis ? genesis->utc_offset_minutes : std::int16_t{480};
   TRY(auto log, fhir::with_place(options.file, access_log::read_log(bytes, {zone, options.columns,
@@ -128,7 +138,9 @@ Result<json> send_log(Context& context, const LogOptions& options) {
       log.lines.empty() || (bytes.size() <= kLogPartBytes && !access_log::is_workbook(bytes));
   LogOptions sent = options;
   if (!is_whole) {
-    sent.table = {options.table.columns};
+    sent.table = {.columns = options.table.columns,
+                  .encoding = options.table.encoding.empty() ? "" : "UTF-8",
+                  .sender = options.table.sender};
     sent.columns.insert(sent.columns.end(), log.columns_of_parts.begin(),
                         log.columns_of_parts.end());
   }
@@ -159,8 +171,9 @@ Result<json> send_log(Context& context, const LogOptions& options) {
 Result<json> send_patients(Context& context, const LogOptions& options) {
   TRY(const std::string bytes, read_text_file(options.file, access_log::kFileBytesMax));
   TRY(const auto systems, person_systems(context));
+  TRY(const input::TableChoices choices, choices_for_file(context, options, bytes));
   TRY(const auto list,
-      fhir::with_place(options.file, access_log::read_patients(bytes, systems, options.table)));
+      fhir::with_place(options.file, access_log::read_patients(bytes, systems, choices)));
   TRY(save_rejected(options, list.rejected));
   // The mark tells the encoding, and normalized ids have no tab.
   const std::string heading = "\xEF\xBB\xBFpatient\tnumber\n";
@@ -192,9 +205,9 @@ Result<json> send_visits(Context& context, const LogOptions& options) {
   const auto genesis = context.genesis();
   const std::int16_t zone = genesis ? genesis->utc_offset_minutes : std::int16_t{480};
   const std::uint32_t today = contracts::civil_day(now_ms(), zone);
-  TRY(const auto list,
-      fhir::with_place(options.file,
-                       access_log::read_visits(bytes, zone, options.table, systems, today)));
+  TRY(const input::TableChoices choices, choices_for_file(context, options, bytes));
+  TRY(const auto list, fhir::with_place(options.file, access_log::read_visits(bytes, zone, choices,
+                                                                              systems, today)));
   TRY(save_rejected(options, list.rejected));
   const std::string heading = std::string("\xEF\xBB\xBFstatus,number,name,department,from") +
                               (list.has_ends ? ",to\n" : "\n");
@@ -445,6 +458,7 @@ struct LogCommand {
 
   LogCommand with_file(const char* what, const std::vector<std::string_view>& meanings) const {
     add_table_options(*command, options->table, meanings);
+    add_sender_option(*command, options->table.sender);
     command->add_option("file", options->file, what)->required();
     return *this;
   }

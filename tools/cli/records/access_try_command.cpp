@@ -90,7 +90,8 @@ class LogTrial {
     if (const std::string file = list_file(options_.patients, "patients.csv"); !file.empty()) {
       TRY(const std::string bytes, read_text_file(file, access_log::kFileBytesMax));
       TRY(const auto list,
-          fhir::with_place(file, access_log::read_patients(bytes, around_.person_id_systems)));
+          fhir::with_place(file, access_log::read_patients(bytes, around_.person_id_systems,
+                                                           {.encoding = options_.table.encoding})));
       for (const std::string& note : list.notes)
         fmt::print(stderr, "baolian: {}: {}\n", file, note);
       if (list.has_plain_digits) persons_[access_log::kPlainDigits] = "yes";
@@ -102,7 +103,8 @@ class LogTrial {
     if (const std::string file = list_file(options_.staff, "staff.csv"); !file.empty()) {
       TRY(const std::string bytes, read_text_file(file, access_log::kFileBytesMax));
       TRY(const auto list,
-          fhir::with_place(file, access_log::read_staff(bytes, around_.utc_offset_minutes)));
+          fhir::with_place(file, access_log::read_staff(bytes, around_.utc_offset_minutes,
+                                                        {.encoding = options_.table.encoding})));
       for (const auto& one : list.logins) members_[one.login] = one.member;
     }
     return ok();

@@ -302,6 +302,8 @@ Result<void> write_text_file(const std::string& path, std::string_view text, Rea
   return fail(Errc::io_failed, path + ": cannot be written: " + error.message());
 }
 
+void stop_for_task(json task) { stopped_task = std::move(task); }
+
 Result<Profile> load_profile(const std::string& path) {
   if (path.empty()) {
     return fail(Errc::config_invalid,

@@ -16,10 +16,20 @@ void add_table_options(CLI::App& command, input::TableChoices& choices,
   command
       .add_option("--rows", choices.rows,
                   "D=成功 takes only rows with this text; ignore=5-9, use=4;\n"
-                  "hidden= and struck= use or ignore; heading=3 or 2-3;\n"
-                  "unread=ignore: unknown texts in a list of persons change nothing")
+                  "hidden= and struck= use or ignore; heading=3 or 2-3")
       ->join(',');
   command.add_option("--sheet", choices.sheet, "of a workbook: its number or title");
+  add_encoding_option(command, choices.encoding);
+}
+
+void add_encoding_option(CLI::App& command, std::string& encoding) {
+  command.add_option("--encoding", encoding,
+                     "of a text without a byte-order mark, such as GB18030");
+}
+
+void add_sender_option(CLI::App& command, std::string& sender) {
+  command.add_option("--sender", sender,
+                     "applies what 'sender save' stored; default: your sender's");
 }
 
 }  // namespace baolian::cli

@@ -17,7 +17,7 @@ struct LineWords {
   std::string_view zh;
 };
 
-constexpr std::size_t kLineCodes = static_cast<std::size_t>(LineCode::after_policy_year) + 1;
+constexpr std::size_t kLineCodes = static_cast<std::size_t>(LineCode::other) + 1;
 /// In the order of LineCode. {} is the other line.
 constexpr std::array<LineWords, kLineCodes> kLineWords{{
     {"", "", ""},
@@ -41,8 +41,6 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
      "the number ends in 000, as too many of this list do: a spreadsheet probably rounded it; "
      "if it is right, use baolian policy enrol --person",
      "名单中以000结尾的号码过多，疑似被表格软件取整；请核对原件，确认无误的请单独投保"},
-    {"several_numbers", "the line has different numbers for the insured person",
-     "本行被保险人的证件号码前后不一致"},
     {"two_names", "line {} has the same number with another name",
      "与第{}行证件号码相同但姓名不同"},
     {"leaves", "the list reports that this person leaves; baolian policy end ends a policy",
@@ -89,9 +87,10 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
      "enrol --again",
      "该人员已登记死亡；如登记有误，请用 baolian policy enrol --again 单独投保"},
     {"unknown_change",
-     "the column of changes says neither that the person joins nor leaves; write 增员, or leave "
+     "the column of changes says neither that the person joins nor leaves; write 增员 or 减员, or "
+     "leave "
      "the column out with --columns change=-",
-     "无法识别增减类型，参保人员请填写“增员”"},
+     "无法识别增减类型，请填写“增员”或“减员”"},
     {"other_last_day",
      "the line's last day is not that of --to; import it with its own --to, or leave the column "
      "out with --columns to=-",
@@ -104,6 +103,22 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
      "the policy continues the year of an ended one and must end with it; enrol later days as "
      "a renewal",
      "新保单延续原保单年度，保障止期不得晚于原约定止期；此后的期间请办理续保"},
+    {"other_change", "the list reports another change for this person than the command makes",
+     "本行的变动类型与本次办理的业务不符"},
+    {"other_status", "the line's status does not confirm what the command records",
+     "本行状态为空或与本次办理的业务不符"},
+    {"contrary_title", "the line stands below a title that contradicts the command",
+     "本行上方的标题或工作表名称与本次办理的业务不符；确需办理的，请删除该标题或本行的退回原因"},
+    {"note_in_name",
+     "the name has a note in brackets; remove it, or take the line with --rows use=LINE",
+     "姓名后附有括号备注，请核实后删除"},
+    {"not_in_money",
+     "the line does not say that the premium is paid in money; baolian policy import debits "
+     "personal accounts",
+     "缴费方式为空或不是现金、转账等方式；个人账户缴费请通过名单导入办理"},
+    {"not_paid", "the amount is missing, zero or not that of the line's other amounts",
+     "金额为空、为零或前后不一致"},
+    {"other", "", "本行内容有误"},
 }};
 
 const LineWords& words_of(LineCode code) { return kLineWords.at(static_cast<std::size_t>(code)); }
@@ -124,7 +139,7 @@ LineCode code_of_name(std::string_view name) {
 
 std::string LineNote::reason() const {
   const std::string text = fmt::format(fmt::runtime(words_of(code).en), other_line);
-  return detail.empty() ? text : text + ": " + detail;
+  return text + (text.empty() || detail.empty() ? "" : ": ") + detail;
 }
 
 std::string LineNote::reason_zh() const {

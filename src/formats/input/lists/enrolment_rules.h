@@ -29,7 +29,6 @@ enum class LineCode : std::uint8_t {
   wrong_number,
   rounded,
   ends_in_zeros,
-  several_numbers,
   two_names,
   leaves,
   wrong_birth,
@@ -55,6 +54,13 @@ enum class LineCode : std::uint8_t {
   other_last_day,
   year_continues,
   after_policy_year,
+  other_change,
+  other_status,
+  contrary_title,
+  note_in_name,
+  not_in_money,
+  not_paid,
+  other,  ///< its detail is the whole reason
 };
 std::string_view code_name(LineCode code);
 /// LineCode::unreadable for an unknown name.

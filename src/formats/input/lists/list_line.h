@@ -1,13 +1,11 @@
-/// What one row of a list of persons says, without regard to the other rows.
+/// What one row of an import says about its policy, without regard to the other rows.
 #pragma once
 
 #include <array>
 #include <string>
 #include <vector>
 
-#include "formats/input/lists/enrolment_rules.h"
-#include "formats/input/lists/list_heading.h"
-#include "formats/input/sheet.h"
+#include "formats/input/lists/list_reader.h"
 
 namespace baolian::input {
 
@@ -51,10 +49,6 @@ struct ListLine {
   }
 };
 
-/// Says more than `reason`, the error of read_person_number(), if the cell shows the cause.
-std::string cause_of_wrong_number(std::string_view cell, const std::string& reason,
-                                  const std::vector<std::string>& systems);
-
-ListLine read_list_line(SheetRow row, const ListHeading& heading, const ListOptions& options);
+ListLine read_list_line(ListRow row, const ListHeading& heading, const ListOptions& options);
 
 }  // namespace baolian::input

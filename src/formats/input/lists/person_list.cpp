@@ -7,14 +7,10 @@
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <set>
-#include <span>
 #include <utility>
 
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
-#include "formats/input/lists/list_doubts.h"
-#include "formats/input/lists/list_frame.h"
-#include "formats/input/lists/list_periods.h"
 #include "formats/input/workbook_writer.h"
 
 namespace baolian::input {
@@ -24,7 +20,7 @@ constexpr std::size_t kPersonsOfPart = 1'000;
 constexpr std::size_t kRowsOfPart = 5'000;
 constexpr std::size_t kRefusedCellsMax = 1'000;
 constexpr std::uint32_t kTwoNames = 1U << 31;
-constexpr std::array<std::string_view, 3> kRefusedColumns{"行号", "原因", "reason"};
+constexpr std::uint32_t kListedLineMask = (1U << 30) - 1;
 
 /// A resident number without its check character, which follows from it; for others a hash.
 std::uint64_t key_of_person(const std::string& number) {
@@ -37,24 +33,6 @@ std::uint64_t key_of_person(const std::string& number) {
 std::uint32_t key_of_name(std::string_view name) {
   if (name.empty()) return 0;
   return static_cast<std::uint32_t>(std::hash<std::string>{}(normalized(name))) | 1U;
-}
-
-std::size_t count_filled(const Cells& cells) {
-  return cells.size() - static_cast<std::size_t>(std::ranges::count(cells, std::string()));
-}
-
-/// Whether the column of the insured persons is not that of their guardians or payers.
-bool has_own_numbers(const ListHeading& heading) {
-  const auto& numbers = heading.of(ListColumn::number);
-  return !numbers.empty() &&
-         std::ranges::count(heading.of(ListColumn::guardian), numbers[0]) == 0 &&
-         std::ranges::count(heading.of(ListColumn::payer), numbers[0]) == 0;
-}
-
-Error no_column_of_numbers() {
-  return fail(Errc::bad_argument,
-              "none of the first 30 rows has a heading for the insured persons' numbers, such "
-              "as 身份证号; name the column, for example number=C with --columns");
 }
 
 nlohmann::json request_line(const ListLine& line, const ListHeading& heading, std::uint32_t to) {
@@ -201,33 +179,6 @@ class ListParts {
   std::deque<ListPart> sent_;
 };
 
-/// Doubts an unread column that may give the line another class than it gets.
-void look_for_class(TableNotes& notes, const ListLine& line, const EnrolmentTerms& terms) {
-  if (terms.classes.size() < 2) return;
-  for (std::size_t i = 0; i < line.row.cells.size(); ++i) {
-    if (!notes.is_unread(i) || line.row.cells[i].empty()) continue;
-    const std::string text = normalized(line.row.cells[i]);
-    const bool is_plan =
-        ends_with_any(notes.title(i), {"计划", "计划名称", "方案", "方案名称", "套餐", "档位",
-                                       "档次", "版本", "保障类型", "保障等级", "PLAN", "TIER"});
-    const auto named = std::ranges::find_if(terms.classes, [&](const auto& one) {
-      return text == normalized(one.name.zh) || text == normalized(one.name.en) ||
-             (is_plan && text == std::to_string(one.id));
-    });
-    if (named == terms.classes.end() ? is_plan || ends_with_any(text, {"版", "档"})
-                                     : named->id != line.premium_class)
-      notes.doubt_column(line.row.line, i, "a plan or class", {"class"});
-  }
-}
-
-/// A policy that counts as paid has effect at once, and the bureau does not debit its premium.
-void look_for_source(TableNotes& notes, const ListLine& line, const ListHeading& heading) {
-  if (!heading.of(ListColumn::source).empty() &&
-      heading.cell(line.row.cells, ListColumn::source).empty())
-    notes.ask_about_line(line.row.line, heading.cell(heading.titles, ListColumn::source),
-                         "an empty cell");
-}
-
 }  // namespace
 
 nlohmann::json PersonList::request_without_lines() {
@@ -236,39 +187,13 @@ nlohmann::json PersonList::request_without_lines() {
           {"classes", {"bill", "clinical_summary", "document"}}};
 }
 
-Result<Sheet> PersonList::open(const Open& opener) const {
-  ListHeading named;
-  TRY(named.name_columns(options_.choices.columns));
-  bool has_begun = false;
-  const auto is_heading = [&](const Cells& cells) {
-    if (named.of(ListColumn::number).empty()) {
-      return !has_long_number(cells) && has_own_numbers(read_heading(cells)) &&
-             (cells.size() == 1 || count_filled(cells) > 1) &&
-             // A note such as "填表说明：身份证号码请以文本格式填写" can fill a row alone.
-             (cells.size() > 1 || cells[0].size() <= std::string_view("被保险人身份证号码").size());
-    }
-    // An unknown heading: the first row with a word in that column and in another one.
-    has_begun = has_begun || has_long_number(cells);
-    const std::string word = normalized(named.cell(cells, ListColumn::number));
-    return !has_begun && !word.empty() && count_digits(word) == 0 && count_filled(cells) > 1;
-  };
-  TableRules rules = list_rules(options_.choices, LineAction::Kind::insures);
-  rules.limits = options_.limits;
-  return opener(is_heading, rules);
+Result<ListReader> PersonList::open() const {
+  return ListReader::open(open_, {ListPurpose::imports, options_.choices, options_.systems,
+                                  options_.terms.minor_digits, options_.limits});
 }
 
-Result<void> PersonList::take_heading(const Sheet& sheet) {
-  heading_row_ = sheet.heading().value_or(SheetRow());
-  Cells& cells = heading_row_.cells;
-  const std::size_t own = cells.size() - std::min(cells.size(), kRefusedColumns.size());
-  is_of_refused_ = std::ranges::equal(std::span(cells).subspan(own), kRefusedColumns);
-  if (is_of_refused_) cells.resize(own);
-  width_ = cells.size();
-  heading_ = read_heading(cells);
-  if (!sheet.heading()) heading_.columns.front() = {0};  // one number in each line
-  TRY(heading_.name_columns(options_.choices.columns));
-  if (sheet.heading() && !has_own_numbers(heading_)) return no_column_of_numbers();
-  if (!heading_.of(ListColumn::from).empty()) return ok();
+Result<void> PersonList::check_first_day(const ListHeading& heading) const {
+  if (heading.has(ListColumn::from)) return ok();
   if (!options_.from) {
     return fail(Errc::bad_argument, "the list has no column of first days; name the first day");
   }
@@ -277,91 +202,55 @@ Result<void> PersonList::take_heading(const Sheet& sheet) {
   return ok();
 }
 
-Result<void> PersonList::read(Sheet& sheet,
+Result<void> PersonList::read(ListReader& reader,
                               const std::function<Result<void>(ListLine)>& take) const {
-  note_columns(sheet, heading_, LineAction::Kind::insures);
-  const auto is_person = [&](const std::string& cell) {
-    const auto person = fhir::read_person_number(cell, options_.systems);
-    return person && person->birth;
-  };
-  for (const SheetRow& row : sheet.above_heading()) {
-    ListLine line{row};
-    if (std::ranges::any_of(row.cells, is_person)) line.refuse({LineCode::above_heading});
-    TRY(take(std::move(line)));
-  }
-  if (sheet.heading()) TRY(take({heading_row_}));
-  for (bool has_begun = sheet.heading().has_value();;) {
-    TRY(std::optional<SheetRow> row, sheet.next());
+  while (true) {
+    TRY(std::optional<ListRow> row, reader.next_row());
     if (!row) return ok();
-    if (is_of_refused_) row->cells.resize(heading_row_.cells.size());
-    // Without a heading, titles stand above the first number.
-    has_begun = has_begun || count_filled(row->cells) > 1 || has_long_number(row->cells) ||
-                (!row->cells.empty() && fhir::read_person_number(row->cells[0], options_.systems));
-    ListLine line = has_begun && row->is_data ? read_list_line(*std::move(row), heading_, options_)
-                                              : ListLine{*std::move(row)};
-    if (line.row.is_data && line.result == LineResult::row)
-      sheet.notes().leave_out(line.row.line, "no person");
-    TRY(take(std::move(line)));
+    TRY(take(read_list_line(*std::move(row), reader.heading(), options_)));
   }
 }
 
-Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch& watch) {
+Result<PersonList> PersonList::check(OpenTable open, ListOptions options, const Watch& watch) {
   PersonList out;
   out.open_ = std::move(open);
   out.options_ = std::move(options);
-  ListFrame frame(LineAction::Kind::insures);
-  TRY(Sheet sheet, out.open(std::bind_front(&ListFrame::open, &frame, out.open_)));
-  TRY(out.take_heading(sheet));
-  // Without a heading, a number beside others could be anybody's.
-  const bool is_plain =
-      !sheet.heading() && !has_any(normalized(out.options_.choices.columns), {"NUMBER"});
+  TRY(ListReader reader, out.open());
+  TRY(out.check_first_day(reader.heading()));
+  out.width_ = reader.heading().row.cells.size();
   std::size_t persons = 0;
   std::size_t zeros = 0;
-  EmptyChanges changes;
-  std::set<std::int32_t> first_days;
-  const auto last = static_cast<std::int32_t>(out.options_.to);
-  const std::vector<ListColumn> meanings{ListColumn::from, ListColumn::to, ListColumn::change};
   const auto take = [&](const ListLine& line) -> Result<void> {
-    TRY(watch(line.row, sheet.percent_read()));
-    frame.look_at(sheet, line.row);
+    TRY(watch(line.row, reader.percent_read()));
     if (line.result == LineResult::row) return ok();
-    if (is_plain && count_filled(line.row.cells) > 1) {
-      return no_column_of_numbers();
-    }
     ++persons;
-    changes.look_at(line.row.line, out.heading_.cell(line.row.cells, ListColumn::change));
     if (line.ends_in_zeros) ++zeros;
-    if (line.is_to_enrol()) {
-      ++out.lines_to_enrol_;
-      const auto first = static_cast<std::int32_t>(line.from_day);
-      first_days.insert(first);
-      look_at_unread(sheet.notes(), line.row.line, line.row.cells,
-                     {LineAction::Kind::insures, first, last, first}, meanings);
-      look_for_source(sheet.notes(), line, out.heading_);
-      look_for_class(sheet.notes(), line, out.options_.terms);
-    }
+    if (line.is_to_enrol()) ++out.lines_to_enrol_;
     out.width_ = std::max(out.width_, line.row.cells.size());
     if (line.person.empty()) return ok();
-    out.listed_.push_back(
-        {key_of_person(line.person), static_cast<std::uint32_t>(line.row.line) & (kTwoNames - 1),
-         line.is_to_enrol(), key_of_name(out.heading_.cell(line.row.cells, ListColumn::name))});
+    out.listed_.push_back({key_of_person(line.person),
+                           static_cast<std::uint32_t>(line.row.line) & kListedLineMask,
+                           line.ends_in_zeros, line.is_to_enrol(),
+                           key_of_name(reader.heading().cell(line.row.cells, ListColumn::name))});
     return ok();
   };
-  if (const auto read = out.read(sheet, take); !read && !is_doubt(read.error()))
-    return read.error();
-  out.notes_ = sheet.notes();
-  frame.finish(out.notes_);
-  // A note below the last person can name a period too.
-  for (const std::int32_t first : first_days)
-    look_at_periods(out.notes_, {LineAction::Kind::insures, first, last});
-  changes.report(out.notes_, out.options_.choices);
-  const Result<void> checked = out.notes_.check();
-  if (persons == 0 && (checked || is_question(checked.error())))
-    return fail(Errc::bad_argument, "the list names no person");
-  if (!checked) return checked.error();
+  TRY(out.read(reader, take));
+  if (persons == 0) return fail(Errc::bad_argument, "the list names no person");
+  out.heading_ = reader.heading();
   out.width_ = std::min(out.width_, kRefusedCellsMax);
   out.refuses_zeros_ = are_rounded(zeros, persons);
   out.compare_lines();
+  out.preview_ = reader.preview();
+  out.preview_.persons = 0;
+  out.preview_.refused = persons - out.lines_to_enrol_;
+  for (const Listed& one : out.listed_) {
+    if (one.is_accepted == 0) continue;
+    if ((one.other & kTwoNames) != 0 || (one.ends_in_zeros != 0 && out.refuses_zeros_)) {
+      ++out.preview_.refused;
+    } else if (one.other == one.line) {
+      ++out.preview_.persons;
+    }
+  }
   return out;
 }
 
@@ -410,10 +299,10 @@ Result<void> PersonList::judge_in_list(ListLine& line) const {
 }
 
 Cells PersonList::refused_heading() const {
-  Cells out = heading_row_.cells;
+  Cells out = heading_.row.cells;
   out.resize(width_);
   const auto& numbers = heading_.of(ListColumn::number);
-  if (heading_row_.line == 0 && !numbers.empty() && numbers[0] < width_) {
+  if (heading_.row.line == 0 && !numbers.empty() && numbers[0] < width_) {
     out[numbers[0]] = "证件号码";
   }
   out.insert(out.end(), kRefusedColumns.begin(), kRefusedColumns.end());
@@ -431,7 +320,7 @@ Result<ListOutcome> PersonList::run(const Enrol& enrol, const Show& show) const 
 
 Result<ListOutcome> PersonList::run_with(const Sender& sender, const Show& show) const {
   ListOutcome out;
-  out.left_out = notes_.left_out();
+  out.left_out = preview_.skipped;
   const auto request = [&](const ListLine& line) {
     return request_line(line, heading_, options_.to);
   };
@@ -446,12 +335,12 @@ Result<ListOutcome> PersonList::run_with(const Sender& sender, const Show& show)
                    {std::to_string(line.row.line), line.note.reason_zh(), line.note.reason()});
       add_refused(cells);
     });
-    TRY(Sheet sheet, open(open_));
+    TRY(ListReader reader, open());
     const auto take = [&](ListLine line) -> Result<void> {
       TRY(judge_in_list(line));
       return parts.add(std::move(line));
     };
-    TRY(read(sheet, take));
+    TRY(read(reader, take));
     return parts.finish();
   };
   TRY(out.refused_workbook, make_workbook(refused_heading(), fill));

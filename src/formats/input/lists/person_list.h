@@ -40,7 +40,6 @@ struct ListOutcome {
 
 class PersonList {
  public:
-  using Open = std::function<Result<Sheet>(const IsHeading&, const TableRules&)>;
   /// Sees each row of the first reading. An error ends it.
   using Watch = std::function<Result<void>(const SheetRow& row, unsigned percent)>;
   /// Takes the `lines` of POST /v1/policies and returns its answer.
@@ -53,9 +52,9 @@ class PersonList {
   };
   using Show = std::function<void(const ListLine& line)>;
 
-  /// The first reading. Returns: the errors of Sheet::open(); Errc::bad_argument if it has no
-  /// column of numbers or no person, if the options fit no line, or as TableNotes::check().
-  static Result<PersonList> check(Open open, ListOptions options, const Watch& watch);
+  /// The first reading. Returns: the errors of ListReader; Errc::bad_argument if it has no
+  /// person, or if the options fit no line.
+  static Result<PersonList> check(OpenTable open, ListOptions options, const Watch& watch);
 
   /// The second reading. Without `enrol` nothing is sent. Shows every row, in order.
   Result<ListOutcome> run(const Enrol& enrol, const Show& show) const;
@@ -66,35 +65,33 @@ class PersonList {
   static nlohmann::json request_without_lines();
 
   const ListHeading& heading() const { return heading_; }
-  const TableNotes& notes() const { return notes_; }
-  const SheetRow& heading_row() const { return heading_row_; }  ///< line 0: it has none
+  const ListPreview& preview() const { return preview_; }
   std::size_t lines_to_enrol() const { return lines_to_enrol_; }
 
  private:
   /// A line with a valid number.
   struct Listed {
     std::uint64_t person;
-    std::uint32_t line : 31;
+    std::uint32_t line : 30;
+    std::uint32_t ends_in_zeros : 1;
     std::uint32_t is_accepted : 1;
     /// First a hash of the name, 0 for none. After the first reading, the line that determines
     /// this one's result: kTwoNames and a line with another name, or the first accepted one.
     std::uint32_t other;
   };
 
-  Result<Sheet> open(const Open& opener) const;
-  Result<void> take_heading(const Sheet& sheet);
-  Result<void> read(Sheet& sheet, const std::function<Result<void>(ListLine)>& take) const;
+  Result<ListReader> open() const;
+  Result<void> check_first_day(const ListHeading& heading) const;
+  Result<void> read(ListReader& reader, const std::function<Result<void>(ListLine)>& take) const;
   void compare_lines();
   Result<void> judge_in_list(ListLine& line) const;
   Cells refused_heading() const;
 
-  Open open_;
+  OpenTable open_;
   ListOptions options_;
   ListHeading heading_;
-  TableNotes notes_;
-  SheetRow heading_row_;
+  ListPreview preview_;
   std::size_t width_ = 0;
-  bool is_of_refused_ = false;  ///< its last columns are those that run() adds
   std::deque<Listed> listed_;
   std::size_t lines_to_enrol_ = 0;
   bool refuses_zeros_ = false;

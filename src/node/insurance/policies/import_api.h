@@ -3,6 +3,8 @@
 
 #include "formats/input/lists/person_list.h"
 #include "node/insurance/policies/enrolment_api.h"
+#include "node/runtime/senders/senders_api.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
 
@@ -54,7 +56,10 @@ struct ImportPolicies {
     std::string columns = {};
     std::string rows = {};
     std::string sheet = {};
+    std::string encoding = {};
+    std::string sender = {};
     bool check = false;
+    std::optional<Hash> accept = {};
 
     FIELDS(In){
         INPUT(file_base64, "the list; 2 MiB and 10,000 rows at most", .is_required = true),
@@ -67,7 +72,9 @@ struct ImportPolicies {
         INPUT(columns, "as --columns of baolian policy import"),
         INPUT(rows, "as --rows of that command"),
         INPUT(sheet, "as --sheet of that command"),
-        INPUT(check, "only checks the list"),
+        SENDER_INPUTS,
+        INPUT(check, "only checks the list, and needs no `accept`"),
+        ACCEPT_INPUT,
     };
   };
   struct Out {
@@ -78,6 +85,7 @@ struct ImportPolicies {
     std::vector<ImportedLine> lines = {};
     input::ListCounts counts = {};
     std::vector<std::string> left_out = {};
+    input::ListPreview preview = {};
     std::optional<std::string> refused_base64 = {};
 
     FIELDS(Out){
@@ -88,6 +96,7 @@ struct ImportPolicies {
         FIELD(lines, kAnyLength, "of the file, in order"),
         FIELD(counts, "of the results"),
         FIELD(left_out, kAnyLength, "parts of the file that were not used"),
+        FIELD(preview, "what was read and what was not"),
         OMITTED_FIELD(refused_base64, "a workbook with the refused lines"),
     };
   };

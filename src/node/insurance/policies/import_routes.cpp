@@ -1,11 +1,15 @@
 // A list of persons that a browser uploads.
+#include <fmt/format.h>
+
 #include "crypto/base64.h"
 #include "formats/input/lists/person_list.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/import_api.h"
+#include "node/insurance/policies/list_confirmation.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/runtime/scheduling/freed_memory.h"
+#include "node/runtime/senders/senders.h"
 
 namespace baolian::node {
 namespace {
@@ -29,7 +33,7 @@ Result<input::ListOptions> read_list_options(const ApiCall& call, const v1::Impo
                          .systems = call.services.genesis.person_id_systems,
                          .today = api::civil_today(call.services),
                          .premium_class = in.premium_class,
-                         .choices = {in.columns, in.rows, in.sheet},
+                         .choices = {in.columns, in.rows, in.sheet, in.encoding, in.sender},
                          .has_holder = !in.choices.holder.empty(),
                          .utc_offset_minutes = call.services.genesis.utc_offset_minutes,
                          .limits = kUploadLimits};
@@ -40,15 +44,33 @@ Result<input::ListOptions> read_list_options(const ApiCall& call, const v1::Impo
   return out;
 }
 
-Result<input::PersonList> check_upload(const Bytes& file, const std::string& name,
-                                       input::ListOptions options) {
+/// With all that changes the policies.
+std::string action_of_import(const v1::ImportPolicies::In& in, std::uint64_t version) {
+  return fmt::format("insure with version {} of product {} from {} to {}, class “{}”, {}", version,
+                     in.product, in.from.value_or("each line's day"), in.to, in.premium_class,
+                     api::answer_json(in.choices).dump());
+}
+
+struct CheckedUpload {
+  input::PersonList list;
+  input::ListPreview preview;
+};
+
+/// Requires: `file` outlives the result.
+Result<CheckedUpload> check_upload(const ApiCall& call, const v1::ImportPolicies::In& in,
+                                   const api::EnrolledProduct& product, const Bytes& file) {
   if (file.size() > kUploadBytesMax) return upload_too_large();
-  const auto open = [&file, name](const input::IsHeading& is_heading,
-                                  const input::TableRules& rules) {
-    return input::Sheet::of_bytes(as_text(file), name, is_heading, rules);
-  };
-  return input::PersonList::check(open, std::move(options),
-                                  [](const input::SheetRow&, unsigned) { return ok(); });
+  TRY(input::ListOptions options, read_list_options(call, in, product));
+  TRY(options.choices, api::with_sender(call, options.choices, as_text(file)));
+  const UploadedList upload{TableFile::of_bytes(as_text(file), in.file_name.value_or("the file")),
+                            options.choices, in.accept, in.check};
+  TRY(input::PersonList list,
+      input::PersonList::check(upload.file.open, std::move(options),
+                               [](const input::SheetRow&, unsigned) { return ok(); }));
+  input::ListPreview preview = list.preview();
+  preview.action = action_of_import(in, product.version);
+  TRY(upload.confirm(call, preview));
+  return CheckedUpload{std::move(list), std::move(preview)};
 }
 
 std::vector<v1::ImportedColumn> found_columns(const input::ListHeading& heading) {
@@ -67,11 +89,10 @@ Result<std::string> import_upload(const ApiCall& call, const v1::ImportPolicies:
       .product = in.product, .choices = in.choices, .lines = {{.from = in.from}}};
   TRY(const api::EnrolledProduct product,
       api::read_enrolled_product(call, part, /*must_exist=*/true));
-  TRY(input::ListOptions options, read_list_options(call, in, product));
   return_freed_memory(call.http.body.size());
   TRY(const Bytes file, api::base64_bytes(in.file_base64, "file_base64"));
-  TRY(const input::PersonList list,
-      check_upload(file, in.file_name.value_or("the file"), std::move(options)));
+  TRY(const CheckedUpload checked, check_upload(call, in, product, file));
+  const input::PersonList& list = checked.list;
   api::read_json(input::PersonList::request_without_lines(), part);
   part.choices.version = product.version;
   input::PersonList::Enrol enrol;
@@ -102,11 +123,12 @@ Result<std::string> import_upload(const ApiCall& call, const v1::ImportPolicies:
   return_freed_memory(call.http.body.size());
   TRY(const input::ListOutcome outcome, list.run(enrol, show));
   v1::ImportPolicies::Out out{.checked = in.check,
-                              .heading_line = list.heading_row().line,
-                              .heading = list.heading_row().cells,
+                              .heading_line = list.heading().row.line,
+                              .heading = list.heading().row.cells,
                               .columns = found_columns(list.heading()),
                               .counts = outcome.counts,
-                              .left_out = list.notes().left_out()};
+                              .left_out = checked.preview.skipped,
+                              .preview = checked.preview};
   if (!outcome.refused_workbook.empty()) {
     out.refused_base64 = crypto::base64_encode(as_bytes(outcome.refused_workbook));
   }

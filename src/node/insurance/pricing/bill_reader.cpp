@@ -55,9 +55,7 @@ std::optional<std::int32_t> patient_birth(const fhir::Discharge& discharge) {
 }
 
 /// Empty if the line is no resource.
-std::string resource_type_of_line(std::string line) {
-  // The file may be in GB18030, whose second bytes can look like a backslash.
-  if (auto text = fhir::to_utf8(line)) line = *std::move(text);
+std::string resource_type_of_line(std::string_view line) {
   const auto resource = fhir::parse_json(line);
   const fhir::JsonNode* const type = resource ? resource->find("resourceType") : nullptr;
   return type == nullptr ? std::string() : type->text;
@@ -175,7 +173,7 @@ Result<void> BillReader::add_file(const std::string& path) {
     return add_lines(path, lines);
   }
   auto text = fhir::read_bundle_file(path);
-  return text ? add_bundle({path, *std::move(text)}) : take(path, text.error());
+  return text ? add_bundle_file(path, *std::move(text)) : take(path, text.error());
 }
 
 Result<void> BillReader::add_bytes(const std::string& name, std::string_view bytes) {
@@ -185,7 +183,7 @@ Result<void> BillReader::add_bytes(const std::string& name, std::string_view byt
     return add_table(name,
                      input::Sheet::of_bytes(bytes, name, BillColumns::is_heading, table_rules_));
   }
-  if (kind == FileKind::bundle) return add_bundle({name, std::string(bytes)});
+  if (kind == FileKind::bundle) return add_bundle_file(name, std::string(bytes));
   std::istringstream lines{std::string(bytes)};
   return add_lines(name, lines);
 }
@@ -239,14 +237,15 @@ Result<void> BillReader::cancel_refunded() {
 /// Such an export has a file for each type, so these files of a folder are read together.
 Result<void> BillReader::add_lines(const std::string& name, std::istream& lines) {
   std::stringstream converted;
-  const bool is_utf16 = begins_as_utf16(lines);
-  if (is_utf16) {
+  const std::string& encoding = table_rules_.choices.encoding;
+  const bool converts = !encoding.empty() || begins_as_utf16(lines);
+  if (converts) {
     converted << lines.rdbuf();
-    auto text = fhir::to_utf8(converted.view());
+    auto text = fhir::to_utf8(converted.view(), encoding);
     if (!text) return take(name, text.error());
     converted.str(*std::move(text));
   }
-  std::istream& source = is_utf16 ? converted : lines;
+  std::istream& source = converts ? converted : lines;
   std::string resources;
   std::optional<bool> has_bundles;
   std::set<std::string> types;
@@ -274,6 +273,12 @@ Result<void> BillReader::add_lines(const std::string& name, std::istream& lines)
     return ok();
   }
   return has_bundles.value_or(false) ? ok() : add_bundle({name, std::move(resources)});
+}
+
+Result<void> BillReader::add_bundle_file(const std::string& name, std::string bytes) {
+  if (table_rules_.choices.encoding.empty()) return add_bundle({name, std::move(bytes)});
+  auto text = fhir::to_utf8(bytes, table_rules_.choices.encoding);
+  return text ? add_bundle({name, *std::move(text)}) : take(name, text.error());
 }
 
 Result<void> BillReader::add_bundle(Bundle bundle) {

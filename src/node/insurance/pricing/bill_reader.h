@@ -40,6 +40,7 @@ class BillReader {
   Result<void> add_table(const std::string& name, Result<input::Sheet> sheet);
   Result<void> cancel_refunded();
   Result<void> add_lines(const std::string& name, std::istream& lines);
+  Result<void> add_bundle_file(const std::string& name, std::string bytes);
   Result<void> add_bundle(Bundle bundle);
   Result<void> read_waiting();
   /// Counts the bill, or names it as unreadable.

@@ -55,7 +55,7 @@ Result<Bills> uploaded_bills(const ApiCall& call, const Plan& plan) {
                      .utc_offset_minutes = genesis.utc_offset_minutes},
                     Workers(),
                     {api::text_or(call.body, "columns", ""), api::text_or(call.body, "rows", ""),
-                     api::text_or(call.body, "sheet", "")},
+                     api::text_or(call.body, "sheet", ""), api::text_or(call.body, "encoding", "")},
                     std::min(kUploadedBillsMax, kSimulatedDecisionsMax / plan.designs.size()));
   const nlohmann::json& files = api::list_member(call.body, "bills");
   std::size_t bytes = 0;
@@ -103,6 +103,7 @@ std::vector<ApiRoute> simulation_routes() {
                        {"columns"},
                        {"rows"},
                        {"sheet"},
+                       {"encoding"},
                        {"insured"},
                        {"weight"},
                        {"growth"},

@@ -106,7 +106,7 @@ Result<CodeMap> uploaded_map(const ApiCall& call, std::vector<std::string>& note
   TRY(ledger::check_field_limits(out));
   TRY(input::CodeTable table,
       input::read_code_table(as_text(file), name,
-                             {given("columns"), given("rows"), given("sheet")}));
+                             {given("columns"), given("rows"), given("sheet"), given("encoding")}));
   out.entries = std::move(table.entries);
   notes = std::move(table.notes);
   TRY(contracts::check_code_map(out));
@@ -204,7 +204,8 @@ std::vector<ApiRoute> code_map_routes() {
                        {"target_system"},
                        {"columns"},
                        {"rows"},
-                       {"sheet"}},
+                       {"sheet"},
+                       {"encoding"}},
            .answer = summary + "notes:[text] content_base64 in_use?:{name:{zh en} codes:int "
                                "dropped:int remapped:int loses_most:bool is_same:bool stays:bool}",
            .handler = preview_code_map}};

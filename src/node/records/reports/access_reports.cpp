@@ -6,11 +6,13 @@
 #include "core/clock.h"
 #include "crypto/hash.h"
 #include "formats/access_log/log_time.h"
+#include "formats/input/table.h"
 #include "net/pem_identity.h"
 #include "net/stream_server.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/scheduling/program_run.h"
+#include "node/runtime/senders/senders.h"
 
 namespace baolian::node {
 namespace {
@@ -121,11 +123,15 @@ Next AccessReports::maintain() {
 /// new lines may have lower numbers.
 Result<access_log::Log> AccessReports::next_lines(const std::string& path,
                                                   const SystemView& system) {
+  TRY(const std::vector<v1::Sender> senders, saved_senders(services_.store));
+  const access_log::ReadOptions options{
+      .utc_offset_minutes = services_.genesis.utc_offset_minutes,
+      .table = {.encoding = encoding_of_sender(senders, system.name)}};
   const auto lines_after = [&](const std::string& number) -> Result<access_log::Log> {
     TRY(const std::string output,
         ask_program({path, number}, {}, kLogProgramLimitMs, services_.reconciler.stopping(),
                     services_.config.api_body_mib * 1024 * 1024));
-    return access_log::read_log(output, {services_.genesis.utc_offset_minutes});
+    return access_log::read_log(output, options);
   };
   const auto is_last = [&](const access_log::Line& line) {
     return line.number == system.last_number && line.time == system.last_time;
@@ -169,13 +175,19 @@ void AccessReports::note_lost_message(const Error& why) {
 
 void AccessReports::take_syslog(const std::vector<std::string>& messages) {
   std::map<std::string, access_log::Log> by_system;
+  const auto senders = saved_senders(services_.store);
+  if (!senders) return note_lost_message(senders.error());
   for (const std::string& message : messages) {
-    auto line = access_log::read_syslog_message(message, services_.genesis.utc_offset_minutes);
+    const std::string host = access_log::syslog_host(message);
+    auto line = access_log::read_syslog_message(message, services_.genesis.utc_offset_minutes,
+                                                encoding_of_sender(*senders, host));
     std::string system;
     if (line.origin && (!line.origin->source.empty() || !line.patients.empty())) {
       system = system_of_source(line.origin->source);
     } else if (!line.defect.empty()) {
-      note_lost_message(fail(Errc::bad_argument, line.defect));
+      const std::string way =
+          line.origin ? "" : " of baolian sender save " + input::printable(host.substr(0, 255));
+      note_lost_message(fail(Errc::bad_argument, line.defect + way));
       continue;
     } else if (line.number.empty()) {
       // rsyslog writes a line end behind the XML as #012.

@@ -10,6 +10,7 @@
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/scheduling/freed_memory.h"
+#include "node/runtime/senders/senders.h"
 #include "node/runtime/store/stored_bills.h"
 
 namespace baolian::node {
@@ -19,19 +20,22 @@ using api::json;
 
 constexpr Roles kLogSenderRoles = {Role::gateway, Role::agent, Role::data_officer};
 
-input::TableChoices choices_of_log_request(const ApiCall& call) {
+Result<input::TableChoices> choices_of_log_request(const ApiCall& call) {
   const auto given = [&](const char* name) {
     return call.http.query.contains(name) ? call.http.query.at(name) : "";
   };
-  return {given("columns"), given("rows"), given("sheet")};
+  return api::with_sender(
+      call, {given("columns"), given("rows"), given("sheet"), given("encoding"), given("sender")},
+      call.http.body);
 }
 
 Result<access_log::Log> lines_of_request(const ApiCall& call) {
+  TRY(const input::TableChoices choices, choices_of_log_request(call));
   TRY(access_log::Log log,
       access_log::read_log(call.http.body,
                            {.utc_offset_minutes = call.services.genesis.utc_offset_minutes,
                             .keeps_unreadable_file = true,
-                            .table = choices_of_log_request(call)}));
+                            .table = choices}));
   TRY(access_log::check_not_empty(log));
   return log;
 }
@@ -91,8 +95,9 @@ Result<std::string> name_issuers(KeptLogs& logs, const ApiCall& call) {
 }
 
 Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
-  TRY(auto list, access_log::read_patients(call.http.body, call.services.genesis.person_id_systems,
-                                           choices_of_log_request(call)));
+  TRY(const input::TableChoices choices, choices_of_log_request(call));
+  TRY(auto list,
+      access_log::read_patients(call.http.body, call.services.genesis.person_id_systems, choices));
   return_freed_memory(call.http.body.size());
   TRY(const std::uint64_t replaces, api::query_number(call.http, "replace", 0));
   TRY(const TakenPatients taken, logs.add_patients(list, replaces == 1, list.notes));
@@ -111,9 +116,10 @@ Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
 }
 
 Result<std::string> take_staff(KeptLogs& logs, const ApiCall& call) {
-  TRY(const auto list, access_log::read_staff(
-                           call.http.body, call.services.genesis.utc_offset_minutes,
-                           choices_of_log_request(call), call.services.genesis.person_id_systems));
+  TRY(const input::TableChoices choices, choices_of_log_request(call));
+  TRY(const auto list,
+      access_log::read_staff(call.http.body, call.services.genesis.utc_offset_minutes, choices,
+                             call.services.genesis.person_id_systems));
   TRY(const auto notes, logs.add_staff(list.logins));
   TRY(api::log_action(call.services, call.member, "access staff",
                       std::to_string(list.logins.size()) + " logins", ""));
@@ -240,7 +246,7 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
                     .summary = summary,
                     .roles = kLogSenderRoles,
                     .retry = Retry::runs_again,
-                    .parameters = {{"columns"}, {"rows"}, {"sheet"}},
+                    .parameters = {{"columns"}, {"rows"}, {"sheet"}, {"encoding"}, {"sender"}},
                     .takes_file = true,
                     .is_known_by_content = true,
                     .allows_token = true,
@@ -257,7 +263,7 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
   log.parameters = log.parameters + options + fhir_client_parameters();
   ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
                          "resourceType id? issue:[{severity code diagnostics}]", take_audit_event);
-  event.parameters = fhir_client_parameters();
+  event.parameters = Fields{{"encoding"}, {"sender"}} + fhir_client_parameters();
   ApiRoute patients =
       route("/v1/accesses/patients", "Takes the persons' numbers of the hospital's patient ids.",
             api::members_of<TakenPatients>() +

@@ -1,0 +1,36 @@
+/// A list's preview as the facts that a person confirms.
+#pragma once
+
+#include "formats/input/lists/list_preview.h"
+#include "node/runtime/api/api_route.h"
+#include "node/runtime/senders/table_file.h"
+#include "node/runtime/tasks/staff_task.h"
+
+namespace baolian::node {
+
+inline constexpr std::string_view kUnknownColumns =
+    "the list has a column that is not known, so nothing was sent. If it changes nothing, accept "
+    "the preview, or leave it out with --columns ignore=LETTER; 'baolian sender save' keeps that "
+    "choice. Otherwise say what it means, as in --columns status=LETTER, or choose rows with "
+    "--rows";
+
+/// The task's subject is a hash of the file's bytes, the choices and the preview, without the
+/// file's name. `preview.action` must name the command's other options.
+Result<StaffTask> task_of_preview(const TableFile& file, const input::TableChoices& choices,
+                                  input::ListPreview preview);
+/// `with_particulars`: also the values of columns such as 电话.
+std::vector<TaskFact> facts_of_preview(const input::ListPreview& preview, bool with_particulars);
+
+/// A list in a request.
+struct UploadedList {
+  TableFile file;
+  input::TableChoices choices;
+  std::optional<Hash> accept;
+  bool is_only_shown = false;
+
+  /// Sets the fingerprint. Returns: as StaffTasks::confirm(), for an unknown column with content or
+  /// another fingerprint.
+  Result<void> confirm(const ApiCall& call, input::ListPreview& preview) const;
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,129 @@
+/// The routes for what a node knows about the files of a sender (docs/spec/tables.md).
+#pragma once
+
+#include "node/runtime/api/typed_route.h"
+
+namespace baolian::node::v1 {
+
+/// The members `encoding` and `sender` of a request with a file.
+#define SENDER_INPUTS                                                                 \
+  INPUT(encoding, "of a text without a byte-order mark, such as GB18030", .max = 32), \
+      INPUT(sender, "whose saved options apply; default: the member's", .max = 255)
+
+inline constexpr Roles kSenderKeepers = {Role::data_officer, Role::claims_adjuster, Role::attestor};
+
+struct TableLayout {
+  std::vector<std::string> heading = {};
+  std::string columns = {};
+  std::string rows = {};
+  std::string sheet = {};
+
+  FIELDS(TableLayout){
+      FIELD(heading, list_of_bytes(8'192, 8'192),
+            "the options apply to tables with these cells in a row"),
+      FIELD(columns, at_most(65'536), "as --columns"),
+      FIELD(rows, at_most(65'536), "as --rows"),
+      FIELD(sheet, at_most(65'536), "as --sheet"),
+  };
+};
+
+struct Sender {
+  std::string name = {};
+  std::string encoding = {};
+  std::vector<MemberId> members = {};
+  std::vector<TableLayout> layouts = {};
+
+  FIELDS(Sender){
+      FIELD(name, at_most(255),
+            "also the host in its syslog messages, or its log program's system"),
+      FIELD(encoding, at_most(32), "of all its files; empty: none is saved"),
+      FIELD(members, at_most(1'000), "whose files are this sender's unless they name another"),
+      FIELD(layouts, at_most(20), "one for each heading"),
+  };
+};
+
+struct ListSenders {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/senders",
+      .summary = "The saved options for the files of each sender.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .allows_token = true,
+      .in_upgrade_mode = true,
+  };
+  struct In {
+    std::string name = {};
+
+    FIELDS(In){INPUT(name, "only this sender")};
+  };
+  struct Out {
+    std::vector<Sender> senders = {};
+
+    FIELDS(Out){FIELD(senders, kAnyLength, "at most 1,000")};
+  };
+};
+
+struct LayoutInput {
+  std::vector<std::string> heading = {};
+  std::string columns = {};
+  std::string rows = {};
+  std::string sheet = {};
+
+  FIELDS(LayoutInput){
+      INPUT(heading, "the cells of the table's heading"),
+      INPUT(columns, "as --columns", .max = 4'096),
+      INPUT(rows, "as --rows, without the numbers of lines below the heading", .max = 4'096),
+      INPUT(sheet, "as --sheet", .max = 255),
+  };
+};
+
+struct SaveSender {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/senders",
+      .summary = "Saves options for the files of a sender. What the request leaves out stays.",
+      .roles = kSenderKeepers,
+      .retry = Retry::runs_again,
+      .is_known_by_content = true,
+      .in_upgrade_mode = true,
+  };
+  struct In {
+    std::string name = {};
+    std::string encoding = {};
+    std::optional<MemberId> member = {};
+    std::optional<LayoutInput> layout = {};
+
+    FIELDS(In){
+        INPUT(name, "of the sender", .is_required = true, .max = 255),
+        INPUT(encoding, "of all its files and syslog messages, such as GB18030", .max = 32),
+        INPUT(member, "whose files are this sender's unless they name another"),
+        INPUT(layout, "replaces the options for this heading"),
+    };
+  };
+  using Out = Sender;
+};
+
+struct RemoveSender {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/senders/remove",
+      .summary = "Forgets the options of a sender.",
+      .roles = kSenderKeepers,
+      .retry = Retry::runs_again,
+      .is_known_by_content = true,
+      .in_upgrade_mode = true,
+  };
+  struct In {
+    std::string name = {};
+
+    FIELDS(In){INPUT(name, "of the sender", .is_required = true, .max = 255)};
+  };
+  struct Out {
+    bool removed = false;
+
+    FIELDS(Out){FIELD(removed, "false: there was no such sender")};
+  };
+};
+
+}  // namespace baolian::node::v1
