@@ -447,7 +447,6 @@ Result<Discharge> read_national_stay(const StayCalls& calls, FhirOptions options
   Discharge out = std::move(file.discharges.front());
   out.void_invoices = std::move(stay.void_numbers);
   out.calls = std::move(stay.history);
-  out.highest_receipt = stay.highest_receipt;
   notes.insert(notes.end(), stay.notes.begin(), stay.notes.end());
   if (out.payload.invoices.size() > 1) {
     notes.push_back(place + ": the stay has several settlements, so no bureau confirms its bill");

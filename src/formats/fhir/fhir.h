@@ -77,8 +77,6 @@ struct Discharge {
   /// Of a stay from the national interface: the calls that made its bill, such as "2305 SETL_ID",
   /// sorted. A newer file has all those of an older one.
   std::vector<std::string> calls = {};
-  /// The most that these calls left to the patient at any time, with settlements since cancelled.
-  std::uint64_t highest_receipt = 0;
   bool lacks_end_mark = false;  ///< its file may have lost a further invoice
   /// The stay's number is only the id of a resource, which another patient's file may have too.
   bool is_numbered_by_id = false;

@@ -255,14 +255,6 @@ class CallReplay {
       billed_[invoice.setl_id].swap(open_);
     }
     out_.invoices.push_back(std::move(invoice));
-    std::uint64_t paid = 0;
-    for (const NationalInvoice& one : out_.invoices) {
-      for (const char* key : {"acct_pay", "psn_cash_pay"}) {
-        const auto fen = parse_amount(field_of(one.settlement, key), 2);
-        if (fen && !one.is_cancelled) paid += std::min(*fen, kAmountMax - paid);
-      }
-    }
-    out_.highest_receipt = std::max(out_.highest_receipt, paid);
     return ok();
   }
 

@@ -37,7 +37,6 @@ struct NationalStay {
   std::vector<NationalInvoice> invoices;  ///< at least one
   std::vector<std::string> void_numbers;  ///< of invoices that were cancelled or got a new one
   std::vector<std::string> history;       ///< as Discharge::calls
-  std::uint64_t highest_receipt = 0;      ///< as in Discharge
   std::size_t unbilled_lines = 0;
   std::vector<std::string> notes;
 };
