@@ -281,6 +281,8 @@ TEST_CASE("lists: a row without a number is skipped only if it names nobody") {
          "line 4 (title or note “注：另见附件”)");
   expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n2,乙,"), "1", "line 3: the line lacks");
   expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n#2,,"), "1", "line 3: the line lacks");
+  expect(import_list("姓名,身份证号\n甲,#1\nTotal,1999998396030300320"), "1",
+         "line 3 (title or note");
   expect(read_list(consents, "身份证号,单位\n#1,合计"), "1");
 }
 

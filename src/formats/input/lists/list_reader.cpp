@@ -141,7 +141,9 @@ void ListReader::skip(const SheetRow& row, std::string_view why) {
 
 /// Requires: the row has no valid number.
 bool ListReader::is_skipped(const SheetRow& row) {
-  if (has_long_number(row.cells)) return false;
+  // Only a total can have as many digits as a person's number.
+  const bool begins_as_total = (value_of_cell(row.cell(0)) & says::kTotal) != 0;
+  if (begins_as_total ? has_number(row.cells) : has_long_number(row.cells)) return false;
   const auto is_same = [&](const SheetRow& above) {
     return has_same_texts(row.cells, above.cells);
   };
