@@ -5,7 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 
-#include "cli/persons/person_file.h"
+#include "cli/persons/list_input.h"
 #include "cli/runtime/output.h"
 #include "contracts/calendar.h"
 #include "formats/input/sheet.h"
@@ -44,7 +44,8 @@ struct DeathList {
 
 Result<DeathList> read_death_list(const Context& context, const DeathListOptions& options) {
   TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(input::ListReader reader, open_list(context, options.list, input::ListPurpose::deaths));
+  TRY(OpenList open, open_list(context, options.list, input::ListPurpose::deaths));
+  input::ListReader& reader = open.reader;
   DeathList out;
   while (true) {
     TRY(std::optional<input::ListRow> row, reader.next());
@@ -66,7 +67,7 @@ Result<DeathList> read_death_list(const Context& context, const DeathListOptions
                                 : contracts::civil_date_text(static_cast<std::uint32_t>(*day))});
     out.places.push_back(row->row.line);
   }
-  TRY(confirm_list(options.list, reader,
+  TRY(confirm_list(options.list, open,
                    options.are_alive ? "death import --alive" : "death import"));
   return out;
 }
@@ -147,7 +148,7 @@ void add_death_commands(CLI::App& app, Context& context) {
   auto* options = add_action<DeathListOptions>(enter, context, import_deaths, print_death_import);
   enter.add_option("file", options->list.file, "list of persons; - = stdin")->required();
   enter.add_flag("--alive", options->are_alive, "these persons are alive: take their deaths back");
-  add_list_options(enter, options->list, {"number", "to"});
+  add_list_options(enter, options->list, input::ListPurpose::deaths);
 
   CLI::App& list = *group.add_subcommand("list", "Show the register");
   list.footer("Example: baolian death list");

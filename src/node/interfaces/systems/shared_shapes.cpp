@@ -1,6 +1,7 @@
 #include "contracts/operations.h"
 #include "node/interfaces/systems/answer_shape.h"
 #include "node/runtime/api/api_answer.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node {
 namespace {
@@ -109,6 +110,7 @@ Shape shared_shapes() {
   Shape out{"shared shapes", ""};
   const auto define = [&out](const std::string& type) { out.members += " shared:" + type; };
   for (const char* object : kSharedObjects) define(object);
+  define(api::shape_of<v1::ShownTask>());
   define("Role=" + api::shape_of<Role>());
   define("Purpose=" + api::shape_of<contracts::Purpose>());
   define("RecordClass=" + api::shape_of<contracts::RecordClass>());
