@@ -1,4 +1,4 @@
-"""Protocol version 4: a late or repeated request undoes nothing (docs/spec/counter.md, Repeated requests)."""
+"""Protocol version 4: a late or repeated request undoes nothing (docs/spec/tasks.md, Confirming)."""
 
 import datetime
 import pathlib
