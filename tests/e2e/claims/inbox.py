@@ -23,7 +23,7 @@ def example_files(net):
         return json.loads(net.run("sh", bundles.EXAMPLES / "today.sh", bundles.EXAMPLES / "discharges" / f"{name}.json").stdout)
 
     first, corrected = of_today("counter_bill"), of_today("counter_corrected")
-    net.enrol([ask(net, REPORT + "/check", first)["bills"][0]["person"]], product=net.publish(bundles.product("tyynb-demo-2026")))
+    net.enrol([ask(net, REPORT + "/check", first)["bills"][0]["person"]], product=net.publish(bundles.product("counter-city")))
     for bundle in first, corrected:
         split = ask(net, SETTLE + "?wait_ms=30000", bundle)
     status, refusal = net.post(CLERK, SETTLE, first)

@@ -434,7 +434,7 @@ Result<void> DischargeReporter::open_new_bill(Open& out, fhir::Discharge dischar
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
-  if (!invoices.empty()) others.compared.push_back(compared_stay(services_, discharge));
+  if (!invoices.empty()) others.compared.push_back(compared_stay(services_, discharge, stay));
   const auto other = earlier ? std::nullopt : stores_.reported.find_other_person(bill);
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source));
   if (other) add_to_message(out.prepared.note, wrong_person_advice(*other));
@@ -578,7 +578,7 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
     one.reverses_other_person = earlier && !one.reported_as && is_other_persons(*earlier, bill);
     if (one.reported_as || !one.faults.empty()) continue;
     others.bills.emplace(stripped, bill.encounter_number);
-    others.compared.push_back(compared_stay(services_, discharges[i]));
+    others.compared.push_back(compared_stay(services_, discharges[i], stay));
   }
   return out;
 }

@@ -72,7 +72,7 @@ CopySigns signs_of(const ComparedStay& bill, const ComparedStay& other, bool is_
   const bool has_number = bill.normalized_number == other.normalized_number;
   if (!is_one_person) {
     // ReportedStays::find_other_person() judges those that are reported.
-    out.number_and_day = has_number && other.id.is_zero() && share_day(a, b) &&
+    out.number_and_day = has_number && !other.is_reported && share_day(a, b) &&
                          !bill.is_numbered_by_id && !other.is_numbered_by_id;
     return out;
   }
@@ -87,7 +87,6 @@ std::optional<BillFault> copy_fault(const CopySigns& signs, const ComparedStay& 
                                     const ComparedStay& other) {
   const std::string stay = "stay " + other.number, stay_zh = "就诊 " + other.number;
   const auto advice = [&](const std::string& option) {
-    if (other.id.is_zero()) return std::string(". It is in the same file");
     return ". Unless they are two stays, first reverse that one ('baolian counter reverse " +
            other.id.hex().substr(0, 12) + option + "'), or send this bill as its correction";
   };
@@ -124,6 +123,7 @@ Result<std::optional<ComparedStay>> read_compared(const Services& services,
   }
   ComparedStay out;
   out.id = id;
+  out.is_reported = true;
   StayFacts& facts = out.facts = reported.facts_of_report(id, *stay);
   if (!facts.bill || facts.person.empty()) return std::optional<ComparedStay>();
   const Hash version = *facts.bill;
@@ -191,9 +191,11 @@ bool has_id_as_number(const Services& services, const std::string& number,
               .empty();
 }
 
-ComparedStay compared_stay(const Services& services, const fhir::Discharge& discharge) {
+ComparedStay compared_stay(const Services& services, const fhir::Discharge& discharge,
+                           const EncounterId& stay) {
   const contracts::ClaimPayload& bill = discharge.payload;
   ComparedStay out;
+  out.id = stay;
   out.number = bill.encounter_number;
   out.normalized_number = normalized(out.number);
   out.is_numbered_by_id = discharge.is_numbered_by_id;
@@ -213,8 +215,8 @@ Result<BillGate::Findings> compare_with_other_stays(const Services& services,
                                                     const StaysOfFile& file) {
   BillGate::Findings out;
   if (discharge.payload.invoices.empty()) return out;
-  ComparedStay bill = compared_stay(services, discharge);
   const EncounterId own = contracts::encounter_id(services.self, place.tag);
+  ComparedStay bill = compared_stay(services, discharge, own);
   std::optional<ComparedStay> before;
   if (place.earlier) {
     TRY(before, read_compared(services, reported, own, bill));

@@ -8,7 +8,8 @@ namespace baolian::node {
 
 class Changes;
 
-ComparedStay compared_stay(const Services& services, const fhir::Discharge& discharge);
+ComparedStay compared_stay(const Services& services, const fhir::Discharge& discharge,
+                           const EncounterId& stay);
 
 /// A fault that the reported version of the stay has too was accepted with it, and is left out.
 Result<BillGate::Findings> compare_with_other_stays(const Services& services,

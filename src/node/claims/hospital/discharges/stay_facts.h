@@ -56,7 +56,8 @@ void set_times(const Services& services, const StayTimes& times, StayFacts& fact
 
 /// What a bill is compared by with the other stays of the hospital (other_stays.h).
 struct ComparedStay {
-  EncounterId id;      ///< zeros: it is not reported yet
+  EncounterId id;
+  bool is_reported = false;
   std::string number;  ///< as written
   std::string normalized_number;
   StayFacts facts;                     ///< as of outline_of()

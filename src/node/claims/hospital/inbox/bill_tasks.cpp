@@ -512,6 +512,8 @@ void unlink_unread_stays(const Services& services, const Hash& id, const InboxMe
 
 Result<void> end_checks(const Services& services, const EncounterId& stay, const Hash& bill,
                         Changes& changes) {
+  TRY(const auto unread, unreadable_about(services, stay));
+  if (!unread.empty()) changes.put(kCounterStays, stay, Mark());
   TRY(const auto rows, services.store.scan_of(kBillConflicts, stay));
   for (const auto& [key, row] : rows) {
     if (row.code == kFactsDifferCode || row.code == kMissingBillCode ||
