@@ -176,9 +176,13 @@ class Network:
         if ACCEPT in arguments:
             arguments = [one for one in arguments if one != ACCEPT]
             answer = self.cli(profile, *arguments, fine=fine and (*fine, 3), timeout=timeout)
-            if "code" in answer and "fingerprint" in answer:
-                return self.cli(profile, *arguments, "--accept", answer["fingerprint"], fine=fine, timeout=timeout)
-            check(fine is None or 3 in fine or "message" not in answer, f"{arguments}: {answer}")
+            asked = set()  # a bill can stop for its order, and then for its faults
+            while stops := [one["fingerprint"] for one in answer.get("discharges", [answer])
+                            if one.get("code") and "fingerprint" in one and one["fingerprint"] not in asked]:
+                asked.add(stops[0])
+                answer = self.cli(profile, *arguments, "--accept", stops[0], fine=fine and (*fine, 3), timeout=timeout)
+            is_refused = "code" in answer and "message" in answer or any(one["outcome"] == "rejected" for one in answer.get("discharges", []))
+            check(fine is None or 3 in fine or not is_refused, f"{arguments}: {answer}")
             return answer
         self.follow(next((name for name in self.processes if profile.startswith(name)), None))
         command = [self.programs.cli, "--profile", self.profile(profile), "--json", *arguments]

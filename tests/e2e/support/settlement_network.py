@@ -150,19 +150,23 @@ class City:
 
     def confirm(self, profile: str, target: str, body: Json) -> Json:
         """As ask(), but a person accepts the facts with which the request stops."""
-        answer, error = self.try_to_ask(profile, target, body)
-        if error is None:
-            rows = answer.get("discharges", [{}])
-            fingerprint = rows[0].get("fingerprint") if len(rows) == 1 else None
-        else:
-            status, answer = self.net.post(profile, target, body)  # only this answer has the fingerprint
-            fingerprint = answer.get("fingerprint")
-            check(fingerprint or status == 200, f"{target.split('?')[0]} at {profile}: {error}")
-        if not fingerprint:
-            return answer
-        if "resourceType" in body:
-            return self.ask(profile, f"{target}{'&' if '?' in target else '?'}accept={fingerprint}", body)
-        return self.ask(profile, target, body | {"accept": fingerprint})
+        asked, sent = target, body
+        for _ in range(2):  # a bill can stop for its order, and then for its faults
+            answer, error = self.try_to_ask(profile, asked, sent)
+            if error is None:
+                rows = answer.get("discharges", [{}])
+                fingerprint = rows[0].get("fingerprint") if len(rows) == 1 else None
+            else:
+                status, answer = self.net.post(profile, asked, sent)  # only this answer has the fingerprint
+                fingerprint = answer.get("fingerprint")
+                check(fingerprint or status == 200, f"{target.split('?')[0]} at {profile}: {error}")
+            if not fingerprint:
+                return answer
+            if "resourceType" in body:
+                asked = f"{target}{'&' if '?' in target else '?'}accept={fingerprint}"
+            else:
+                sent = body | {"accept": fingerprint}
+        return self.ask(profile, asked, sent)
 
     def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False, bill_version: int | None = None) -> Json:
         """`anyway`: the clerk accepts the bill's faults, and that it is the newest."""
