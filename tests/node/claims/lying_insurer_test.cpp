@@ -30,7 +30,7 @@ using ledger::test::numbered;
 using namespace std::chrono_literals;
 namespace keys = contracts::keys;
 
-constexpr PayeeKind kPerson = PayeeKind::person;
+constexpr PayeeKind kPatient = PayeeKind::person;
 constexpr PayeeKind kHospital = PayeeKind::institution;
 constexpr std::uint64_t kDayMs = 24 * 3'600'000ULL;
 
@@ -288,7 +288,7 @@ Result<std::int64_t> let_patient_go(SettledStay& stay) {
 TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersign]") {
   SettledStay stay(false);
   const Services& services = stay.node.services();
-  stay.decide(60'000, kPerson);
+  stay.decide(60'000, kPatient);
   const KeptDecision posted = find_posted(services.store, services.state(), stay.id(), 1).value();
   const bool is_own_draft = GENERATE(false, true);
   stay.keep_copy(is_own_draft ? stay.id() : numbered<ClaimId>(8));
@@ -300,14 +300,14 @@ TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersig
     put_posted(services.store, changes, posted);
     services.store.commit(std::move(changes));
   }
-  stay.decide(70'000, kPerson);
+  stay.decide(70'000, kPatient);
   CHECK(services.openings.amounts(services.state(), stay.id(), 2).value().difference == 10'000);
 }
 
 TEST_CASE("settlement: an audit sees what the hospital was told", "[countersign]") {
   SettledStay stay(false);
   const Services& services = stay.node.services();
-  stay.decide(60'000, kPerson);
+  stay.decide(60'000, kPatient);
   const KeptDecision posted = find_posted(services.store, services.state(), stay.id(), 1).value();
   SettlementFile sealed = posted.file.settlement.value();
   const Bytes told = EscrowExchange(services).ask_statements(stay.id(), services.self);
@@ -321,33 +321,33 @@ TEST_CASE("settlement: an audit sees what the hospital was told", "[countersign]
 TEST_CASE("settlement: one version of a bill takes few large escrows", "[countersign]") {
   SettledStay stay(false);
   stay.escrow_bytes = 3U << 20U;
-  for (int i = 0; i < 3; ++i) stay.decide(60'000, kPerson);
-  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("too many large decisions"));
+  for (int i = 0; i < 3; ++i) stay.decide(60'000, kPatient);
+  CHECK_THAT(stay.ask_paid(60'000, kPatient), Contains("too many large decisions"));
   stay.report(110'000);
   CHECK(stay.ask_paid(60'000, kHospital) == "signed");
 }
 
 TEST_CASE("settlement: the hospital signs only for the right payee", "[countersign]") {
   SettledStay stay(true);
-  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("goes to the hospital"));
+  CHECK_THAT(stay.ask_paid(60'000, kPatient), Contains("goes to the hospital"));
   REQUIRE(let_patient_go(stay));
   CHECK_THAT(stay.ask_paid(60'000, kHospital), Contains("not at the counter"));
-  stay.decide(60'000, kPerson);
+  stay.decide(60'000, kPatient);
   stay.report(120'000);
-  CHECK_THAT(stay.ask_paid(70'000, kPerson), Contains("goes to the hospital"));
+  CHECK_THAT(stay.ask_paid(70'000, kPatient), Contains("goes to the hospital"));
   CHECK(stay.ask_paid(70'000, kHospital) == "signed");
 }
 
 TEST_CASE("settlement: a payer goes before an earlier one only after three days", "[countersign]") {
   SettledStay stay(false);
   stay.add_claim(numbered<ClaimId>(8), 30);
-  CHECK(stay.ask_paid(60'000, kPerson) == "signed");
+  CHECK(stay.ask_paid(60'000, kPatient) == "signed");
   stay.add_claim(numbered<ClaimId>(9), 10);
-  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("earlier payer"));
+  CHECK_THAT(stay.ask_paid(60'000, kPatient), Contains("earlier payer"));
   stay.node.move_clock(3 * kDayMs - 600'000);
-  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("earlier payer"));
+  CHECK_THAT(stay.ask_paid(60'000, kPatient), Contains("earlier payer"));
   stay.node.move_clock(600'000);
-  CHECK(stay.ask_paid(60'000, kPerson) == "signed");
+  CHECK(stay.ask_paid(60'000, kPatient) == "signed");
 }
 
 TEST_CASE("settlement: the patient leaves only when no signature is on its way", "[countersign]") {
@@ -410,7 +410,7 @@ TEST_CASE("grants: a grant falls only with a cause that the chain has", "[counte
   const auto kind = GENERATE(contracts::CauseKind::year, contracts::CauseKind::cover);
   const auto old = stay.add_cause(kind);
   stay.node.move_clock(kDayMs);
-  REQUIRE(stay.ask_grant(60'000, 60'000, kPerson) == "signed");
+  REQUIRE(stay.ask_grant(60'000, 60'000, kPatient) == "signed");
   stay.post();
   const auto lower = [&](const contracts::DecisionCause& cause, std::int64_t paid = 60'000) {
     return stay.ask_grant(50'000, paid, kHospital, cause);
@@ -431,7 +431,7 @@ TEST_CASE("grants: a set-off takes at most the grant, and the hospital sees it",
   CHECK_THAT(stay.ask_grant(60'000, -1, kHospital), Contains("negative"));
   CHECK_THAT(stay.ask_grant(60'000, 60'001, kHospital), Contains("more is paid"));
   CHECK_THAT(stay.ask_grant(60'000, 20'000, kHospital, {}, 1), Contains("overpayment is above"));
-  CHECK_THAT(stay.ask_grant(60'000, 20'000, kPerson), Contains("goes to the hospital"));
+  CHECK_THAT(stay.ask_grant(60'000, 20'000, kPatient), Contains("goes to the hospital"));
   REQUIRE(stay.ask_grant(60'000, 20'000, kHospital) == "signed");
   stay.post();
   const auto money = read_stay_money(stay.node.services(), stay.encounter).value();
@@ -442,11 +442,11 @@ TEST_CASE("grants: a set-off takes at most the grant, and the hospital sees it",
 TEST_CASE("grants: late openings state the grant, unless they precede the vote", "[countersign]") {
   const auto lacks_grant = Contains("another protocol version");
   SettledStay stay(false, BeforeVote{});
-  stay.decide_before_vote(50'000, kPerson);
+  stay.decide_before_vote(50'000, kPatient);
   stay.node.upgrade();
   stay.node.move_clock(kDayMs);
   CHECK_THAT(stay.send_openings(false), !lacks_grant);
-  REQUIRE(stay.ask_grant(60'000, 60'000, kPerson) == "signed");
+  REQUIRE(stay.ask_grant(60'000, 60'000, kPatient) == "signed");
   stay.post();
   CHECK_THAT(stay.send_openings(false), lacks_grant);
   CHECK_THAT(stay.send_openings(true), !lacks_grant);
@@ -457,7 +457,7 @@ TEST_CASE("grants: a regulator signs only for the person, and nothing that falls
   SettledStay stay(false);
   SettlementFile stated{};
   std::uint32_t version = 1;
-  const auto signs = [&](std::uint64_t granted, std::uint64_t paid, PayeeKind payee = kPerson) {
+  const auto signs = [&](std::uint64_t granted, std::uint64_t paid, PayeeKind payee = kPatient) {
     claims::StayPayout proposed{stay.id(), version, payee};
     proposed.payout = paid;
     proposed.granted = granted;
@@ -466,7 +466,7 @@ TEST_CASE("grants: a regulator signs only for the person, and nothing that falls
   CHECK(signs(60'000, 40'000));
   CHECK_FALSE(signs(60'000, 40'000, kHospital));
   CHECK_FALSE(signs(60'000, 60'001));
-  REQUIRE(stay.ask_grant(60'000, 40'000, kPerson) == "signed");
+  REQUIRE(stay.ask_grant(60'000, 40'000, kPatient) == "signed");
   stay.post();
   stated = stay.as_replaced();
   CHECK(signs(60'000, 40'000));
