@@ -12,13 +12,14 @@ import time
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import insured_stays
 from support import network
-from support.network import bundles, check
+from support.network import ACCEPT, bundles, check
 from support.settlement_network import person_number
 
 CLERK = "hospital-a-registrar"
 WANG, LI, ZHAO, SUN, STRANGER = ("999999198504040044", "999999198001010011", "99999919910404004X", "999999199203030031",
                                  "999999197003030038")
 FUNDS = {"basic-pool": 38000, "serious-illness": 4500, "aid": 1500}
+UPDATES = {}
 SETTLEMENT_URL = "https://baolian.example/fhir/StructureDefinition/settlement-number"
 
 
@@ -35,12 +36,20 @@ CITY = product("City", 10, "outside_catalogue", tiers=(("6000.00", "0.2"), ("200
 FULL = product("Full", 30, limit="10000.00")
 
 
+def dated(bundle):
+    """As the billing system dates a bill: each new one is later."""
+    update = UPDATES.setdefault(json.dumps(bundle), len(UPDATES))
+    for claim in bundles.resources(bundle, "Claim"):
+        claim["meta"] = {"lastUpdated": f"{bundles.today() - datetime.timedelta(1)}T12:{update // 60:02}:{update % 60:02}+08:00"}
+    return bundle
+
+
 def bill(net, number, person, items, funds=None, settlement=None):
     bundle = insured_stays.settled_bundle(net, number, person, [(*item, "X1") for item in items], funds or {"basic-pool": 0})
     if settlement:
         bundles.resources(bundle, "Claim")[0]["extension"].append({"url": SETTLEMENT_URL, "valueString": settlement})
     file = net.root / f"bill-{number}.json"
-    file.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
+    file.write_text(json.dumps(dated(bundle), ensure_ascii=False), encoding="utf-8")
     return file
 
 
@@ -134,7 +143,7 @@ def corrected_name(net, file, printed):
     has_name(new)
     check(not counter(net, "drafts")["drafts"], "the draft is done")
     check(not net.cli(CLERK, "stay", "list", "--code", printed["sheet_code"], fine=(1,))["code_holds"], "the sheet has the old name")
-    settle(net, file, "--anyway")
+    settle(net, file, "--bill-version", 2)
     has_name(old)
 
 
@@ -173,7 +182,6 @@ def stay_with_three_insurers(net, city, copay, full):
     shows(json.dumps(settle(net, draft_of(file), fine=(1, 2))), "lies in the future")
     check(not is_reported(net, 1), "a preview reports nothing")
 
-    shows(screen(net, "preview", file), "check that it is the right one")  # the refused bill may be the newer one
     split = settle(net, file)
     check(payers(split) == agreed(18800, 7000, 10000) and split["complete"] and split["patient_pays_fen"] == 1620000, f"{split}")
     check(not any(one["previewed_fen"] or one["by_bank_fen"] for one in split["payers"]), f"as previewed, to the hospital: {split}")
@@ -240,19 +248,19 @@ def faults(net, city):
     preview = counter(net, "preview", file)
     check([(one["code"], one["item"]) for one in preview["faults"]] == [("class_unknown", 1)] and
           payers(preview) == [("needs_paper", None)], f"{preview}")
-    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "splint", "--anyway", "correct the request")
+    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "splint", "fingerprint")
     shows(json.dumps(counter(net, "cover", "--person", "999999196709120230", fine=(1, 2))), "the person's number", "correct the number")
     check(not is_reported(net, 3), "a bill with a fault is not reported")
-    payer = settle(net, file, "--anyway")["payers"][0]
+    payer = settle(net, file, ACCEPT)["payers"][0]
     check((payer["state"], payer["reason"]) == ("needs_paper", "an item has no catalogue class") and "丙类" in payer["reason_zh"], f"{payer}")
     check(settle(net, file)["repeated"], "a reported bill is not refused when it comes again")
     check(payers(settle(net, bill(net, 3, LI, [("bed", 100, "A"), ("splint", 9000, "C")]))) == agreed(600), "the next version settles it")
     counter(net, "leave", "ZY-DEMO-00003", "--paid", "85,00", fine=(1, 2))
     counter(net, "leave", "ZY-DEMO-00003")
 
-    split = counter(net, "reverse", "ZY-DEMO-00003", "--wait-ms", 30000)
+    split = counter(net, "reverse", "ZY-DEMO-00003", "--bill-version", 2, "--wait-ms", 30000)
     check(split["reversed"] and payers(split) == agreed(0) and split["due_now_fen"] == -850000, f"{split}")
-    check(counter(net, "reverse", "ZY-DEMO-00003")["bill_version"] == split["bill_version"], "a stay is reversed once")
+    check(counter(net, "reverse", "ZY-DEMO-00003", "--bill-version", 2)["bill_version"] == split["bill_version"], "a stay is reversed once")
 
 
 def reissued(file):
@@ -270,6 +278,7 @@ def late_repeats(net):
 
     stay = settle(net, of(5000))["stay"]
     leave, reverse = ((CLERK, f"/v1/stays/{stay}/{act}", {"request_id": secrets.token_hex(16)}) for act in ("leave", "reverse"))
+    reverse[2]["bill_version"] = 2
     _, left = net.post(*leave)
     lower = settle(net, of(4000))
     check(lower["due_now_fen"] < 0, f"a refund is open: {lower}")
@@ -282,7 +291,7 @@ def late_repeats(net):
 
     _, first = net.post(*reverse)
     check(first["reversed"] and not first["repeated"], f"{first}")
-    newer = settle(net, reissued(of(3000)))
+    newer = settle(net, reissued(of(3000)), "--bill-version", 3)
     paid = counter(net, "leave", stay)["paid_fen"]
     check(net.post(*reverse) == (200, first | {"repeated": True}), "the first outcome")
     shown = counter(net, "show", stay)
@@ -300,13 +309,13 @@ def late_repeats(net):
 def repeat_after_kill(net):
     """The reversal waits for the insurer that is away, so the node dies between the change and its answer."""
     stay = counter(net, "show", "ZY-DEMO-00001")["stay"]
-    target, body = f"/v1/stays/{stay}/reverse", {"request_id": secrets.token_hex(16)}
+    target, body = f"/v1/stays/{stay}/reverse", {"request_id": secrets.token_hex(16), "bill_version": 2}
     call = net.begin_post(CLERK, target + "?wait_ms=30000", body)
     network.wait_for("the reversal", 20, lambda: counter(net, "show", stay)["reversed"])
     net.kill("hospital-a")
     call.communicate(timeout=90)
     net.start("hospital-a", "insurer-b")
-    newer = settle(net, reissued(bill(net, 1, WANG, [("surgery", 56000, "A")], FUNDS)), "--anyway")
+    newer = settle(net, reissued(bill(net, 1, WANG, [("surgery", 56000, "A")], FUNDS)), "--bill-version", 3, ACCEPT)
     status, again = net.post(CLERK, target, body)
     check(status == 409 and "may have been carried out" in again["message"], f"{status} {again}")
     shown = counter(net, "show", stay)
@@ -358,7 +367,6 @@ def earlier_payer_falls_last(net, city, full):
     check(payers(settle(net, bill(net, 12, person, [("implant", 8000, "C")]))) == agreed(400, 7600), "the first bill")
     counter(net, "leave", "ZY-DEMO-00012")
     corrected = bill(net, 12, person, [("implant", 8000, "A")])
-    counter(net, "preview", corrected)  # its warning shows that the clerk has chosen this file
     split = settle(net, corrected)
     check(payers(split) == agreed(0, 8000) and split["complete"], f"settle waits for the last decision: {split}")
 
@@ -374,7 +382,7 @@ def numbered(net, person, stay, invoice, yuan, has_code=True, change=None):
     if change:
         change(bundle)
     file = net.root / f"numbered-{secrets.token_hex(4)}.json"
-    file.write_text(json.dumps(bundle), encoding="utf-8")
+    file.write_text(json.dumps(dated(bundle)), encoding="utf-8")
     return file
 
 
@@ -387,7 +395,7 @@ def one_number_for_two(net, full):
     net.enrol(list(persons), product=full)
     file = numbered(net, persons[0], "S8", "0081", 800)
     first = settle(net, file)["stay"]
-    second = settle(net, numbered(net, persons[1], "S8", "0091", 900), "--anyway")["stay"]
+    second = settle(net, numbered(net, persons[1], "S8", "0091", 900), ACCEPT)["stay"]
     shows(screen(net, "settle", file), f"baolian counter leave {first[:12]}", f"{persons[0][-4:]}, {bundles.today()} to")
     for command in (("counter", "leave"), ("counter", "print"), ("counter", "show"), ("counter", "reverse"), ("stay", "payers")):
         shows(json.dumps(net.cli(CLERK, *command, "S8", fine=(1, 2))), first[:12], second[:12])
@@ -396,7 +404,7 @@ def one_number_for_two(net, full):
     counter(net, "reverse", first, "--wait-ms", 30000)
     check(counter(net, "show", "S8")["stay"] == second, "a valid stay goes before a reversed one")
     counter(net, "print", "S8", fine=(1, 2))
-    counter(net, "reverse", first, "--wrong-person", "--wait-ms", 30000)
+    counter(net, "reverse", first, "--wrong-person", "--bill-version", 2, "--wait-ms", 30000)
     check([one["id"] for one in net.post(CLERK, "/v1/stays/query", {"number": "S8"})[1]["stays"]] == [second], "a wrong person's is left out")
     check(net.cli(CLERK, "stay", "payers", "S8")["id"] == second, "so the number means the other one")
     names = [bundles.made_up_name(one) for one in persons]
@@ -433,7 +441,7 @@ def two_numbers_for_one(net, full):
     shows(json.dumps(net.cli(CLERK, "discharge", file, fine=(3,))), "stay 00888 of this person", "this bill replaces")
     file = numbered(net, person, "888", "142", 700)
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person overlaps")
-    shows(json.dumps(net.cli(CLERK, "discharge", file, "--anyway")), "stay 00888 of this person overlaps")
+    shows(json.dumps(net.cli(CLERK, "discharge", file, ACCEPT)), "stay 00888 of this person overlaps")
     check(settle(net, numbered(net, person, "888", "142", 600))["corrected"], "a second stay is corrected as any other")
 
     both = bundles.at_time_of(40, insured_stays.many_stays([person] * 2, 40))
@@ -470,7 +478,7 @@ def invoice_left_out(net, full):
     check(fault_codes(net, file) == ["invoice_missing"], "a late invoice alone")
     shows(json.dumps(settle(net, file, fine=(3,))), "invoice 0061")
     for _ in ("first", "repeated"):
-        shows(net.cli(CLERK, "discharge", file, "--anyway")["discharges"][0]["message"], "count as reversed: 0061")
+        shows(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["message"], "count as reversed: 0061")
 
     def cancelled(bundle):
         bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"
@@ -478,7 +486,7 @@ def invoice_left_out(net, full):
     check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, cancelled)) == [], "a reversal of the valid invoice")
     file = numbered(net, person, "S6", "0061", 800, False, cancelled)
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "invoice 0063")
-    shows(net.cli(CLERK, "discharge", file, "--anyway")["discharges"][0]["message"], "count as reversed: 0063")
+    shows(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["message"], "count as reversed: 0063")
 
 
 def preview_that_differs(net, full):
@@ -506,22 +514,22 @@ def bureau(net, table, confirmed):
     shows(json.dumps(settle(net, with_class("C"), fine=(3,))), "sum of class C")
     shows(json.dumps(net.cli(CLERK, "discharge", with_class("C"), fine=(3,))), "bureau_class_c")
     check(not is_reported(net, 6), "a wrong class is stopped")
-    split = settle(net, with_class("C"), "--anyway")
+    split = settle(net, with_class("C"), ACCEPT)
     check(payers(split) == [("person_decides", None)] and "class_c" in split["message"], f"unsigned, it goes to a person: {split}")
     shows(split["payers"][0]["reason"], "no bureau has confirmed")
     split = settle(net, with_class("B"))
     check(payers(split) == agreed(2000) and "bureau" not in split["message"], f"the bureau signs the right bill: {split}")
-    split = settle(net, bill(net, 7, SUN, [("drug", 700, "C")], settlement="JS-7"), "--anyway")
+    split = settle(net, bill(net, 7, SUN, [("drug", 700, "C")], settlement="JS-7"), ACCEPT)
     check(payers(split) == [("person_decides", None)] and "knows no settlement" in split["message"], f"{split}")
 
 
 def settlement_of_one_stay(net):
     def once_more(number):
-        return settle(net, bill(net, number, SUN, [("drug", 3000, "B"), ("implant", 2000, "C")], {"basic-pool": 1000}, "JS-6"), "--anyway")
+        return settle(net, bill(net, number, SUN, [("drug", 3000, "B"), ("implant", 2000, "C")], {"basic-pool": 1000}, "JS-6"), ACCEPT)
 
     split = once_more(61)
     check(payers(split) == [("person_decides", None)] and "for another stay" in split["message"], f"a settlement confirms one stay: {split}")
-    counter(net, "reverse", "ZY-DEMO-00006")
+    counter(net, "reverse", "ZY-DEMO-00006", "--bill-version", 2)
     reversed_at = net.status("hospital-a")["certified_height"]
     network.wait_for("the bureau has the reversal", 30, lambda: net.status("bureau")["certified_height"] >= reversed_at)
     split = once_more(62)
@@ -544,12 +552,13 @@ def insurer_away(net):
     file = bill(net, 8, WANG, [("bed", 2000, "A"), ("implant", 1000, "C")])
     check([state for state, _ in payers(counter(net, "preview", file))] == ["agreed", "no_answer", "no_answer"], "later payers wait")
     began = time.monotonic()
-    split = counter(net, "settle", file, "--wait-ms", 1500, "--anyway")
+    split = counter(net, "settle", file, "--wait-ms", 1500, ACCEPT)
     check(time.monotonic() - began >= 1.5 and not split["complete"] and split["payers"][1]["pays_fen"] is None, f"{split}")
     network.wait_for("the first payer", 30, lambda: counter(net, "show", split["stay"])["payers"][0]["state"] == "agreed")
     shows(screen(net, "show", "ZY-DEMO-00008"), "- no answer yet", "or less, if you wait")
+    due = counter(net, "show", split["stay"])["due_now_fen"]
     began = time.monotonic()
-    _, left = net.post(CLERK, f"/v1/stays/{split['stay']}/leave", {})
+    _, left = net.post(CLERK, f"/v1/stays/{split['stay']}/leave", {"paid_fen": due})
     check(time.monotonic() - began < 5 and left["paid_fen"] == left["patient_pays_fen"] and not left["at_counter"], f"{left}")
 
 

@@ -46,7 +46,7 @@ def reversal(net, number):
     wait_for("the decision", 60, lambda: show(net, number)["complete"], 0.3)
     cancelled = file_of(net, bill(net, number, cancelled=True))
     for is_repeated in (False, True):
-        answer, = net.cli(CLERK, "discharge", cancelled, "--anyway")["discharges"]
+        answer, = net.cli(CLERK, "discharge", cancelled)["discharges"]
         check((answer["outcome"], answer["reversed"], answer["repeated"]) == ("filed", True, is_repeated) and "paid_fen" not in answer, answer)
     for command in (("discharge", cancelled), ("stay", "list")):
         text = screen(net, *command)
@@ -55,7 +55,7 @@ def reversal(net, number):
 
 
 def unreadable_split(net):
-    stay = net.cli(CLERK, "counter", "settle", file_of(net, bill(net, 2)), "--anyway", "--wait-ms", 30000)["stay"]
+    stay = net.cli(CLERK, "counter", "settle", file_of(net, bill(net, 2)), network.ACCEPT, "--wait-ms", 30000)["stay"]
     damaged = bytes([BILL_CONFLICTS]) + bytes.fromhex(stay) + bytes(32)
     with local_rows.of_node(net, HOSPITAL) as rows:
         rows.put(damaged, bytes(80))
@@ -97,7 +97,7 @@ def marks_of_old_release(net):
 
 def settle_refund(net, number):
     wait_for("the decision on the reversal", 60, lambda: show(net, number)["complete"], 0.3)
-    net.cli(CLERK, "counter", "leave", show(net, number)["stay"])
+    net.cli(CLERK, "counter", "leave", (split := show(net, number))["stay"], f"--paid={(split['paid_fen'] + split['due_now_fen']) / 100:.2f}")
 
 
 def test(make, _options):

@@ -1,4 +1,4 @@
-"""Only recorded money moves: a hospital refunds no assumed receipt, and an insurer checks bill and payee before each attempt at the bank."""
+"""Only recorded money moves: amounts outlast an outage and a restore, and an insurer checks bill and payee before each attempt at the bank."""
 
 import datetime
 import itertools
@@ -14,7 +14,7 @@ from support import network
 from support.network import bundles, check, wait_for
 from support.settlement_network import person_number
 
-CLERK, OTHER_CLERK = "hospital-a-registrar", "hospital-b-registrar"
+CLERK = "hospital-a-registrar"
 NUMBERS = itertools.count(1)
 # Pays a decision once. The file modes/PAYEE makes it fail before or after the payment, or leave the order open.
 BANK = """import json, pathlib, sys
@@ -40,33 +40,28 @@ print(json.dumps({"outcome": "paid" if paid.exists() else "pending" if is_open.e
 class Stay:
     """Of a new person. insurer-a has only a payment program, insurer-b also one for inquiries. Both pay 20 % above 6,000.00 and 80 % above 20,000.00."""
 
-    def __init__(self, net, insurer="insurer-a", clerk=CLERK):
-        self.net, self.insurer, self.clerk, self.number = net, insurer, clerk, next(NUMBERS)
+    def __init__(self, net, insurer="insurer-a"):
+        self.net, self.insurer, self.clerk, self.number = net, insurer, CLERK, next(NUMBERS)
         self.person, self.policy = net.insured[insurer].pop()
         self.id = self.claim = ""
-        self.exports = {}  # each new amount gets a later timestamp, so no correction is a bill to check
+        self.exports = {}  # each new amount is a later version
 
-    def file(self, yuan, funds=0, interim=False):
-        """`funds` None: the invoice does not say what they paid."""
-        bundle = insured_stays.settled_bundle(self.net, self.number, self.person, [("implant", yuan, "C", "X1")], {"basic-pool": funds or 0})
-        if funds is None:
-            del bundles.resources(bundle, "Claim")[0]["extension"]
-        if interim:
-            bundle = bundles.with_details(bundle, interim=True)
-        bundle["timestamp"] = self.exports.setdefault((yuan, funds, interim), f"{bundles.today() - datetime.timedelta(1)}T12:00:{len(self.exports):02}+08:00")
+    def file(self, yuan):
+        bundle = insured_stays.settled_bundle(self.net, self.number, self.person, [("implant", yuan, "C", "X1")], {"basic-pool": 0})
+        updated = self.exports.setdefault(yuan, f"{bundles.today() - datetime.timedelta(1)}T12:00:{len(self.exports):02}+08:00")
+        bundles.resources(bundle, "Claim")[0]["meta"] = {"lastUpdated": updated}
         file = self.net.root / f"bill-{self.number}.json"
         file.write_text(json.dumps(bundle), encoding="utf-8")
         return file
 
-    def report(self, yuan, *options, funds=0, interim=False):
-        report = self.net.cli(self.clerk, "discharge", self.file(yuan, funds, interim), *options)["discharges"][0]
+    def report(self, yuan, *options):
+        report = self.net.cli(self.clerk, "discharge", self.file(yuan), *options)["discharges"][0]
         self.claim = report["claims"][0]["claim"]
         self.id = self.net.cli(self.clerk, "counter", "show", f"ZY-DEMO-{self.number:05}")["stay"]
 
-    def confirm(self, yuan):
-        """The clerk looks at the bill's faults, and reports it in spite of them."""
-        self.net.cli(self.clerk, "counter", "preview", self.file(yuan), fine=None)
-        self.report(yuan, "--anyway")
+    def send_again(self, yuan):
+        """A lost bill, while the node is recovering."""
+        check("task_open" in str(self.net.cli(self.clerk, "discharge", self.file(yuan), fine=(3,))), "the bill waits for the acceptance")
 
     def expect(self, **values):
         """Waits for these members of the complete split and its payer."""
@@ -75,7 +70,7 @@ class Stay:
         def is_there():
             split = self.net.questions.ask(self.net.profile(self.clerk), f"/v1/stays/{self.id}")[0] or {"payers": [{}]}
             found.update({name: (split | (split["payers"] or [{}])[0]).get(name) for name in (*values, "complete")})
-            # After a restore, a split is not complete until a clerk has recorded the receipt.
+            # A missing receipt says nothing about the insurers.
             return found == {"complete": found["complete"] if values.get("receipt_missing") else True} | values
 
         try:
@@ -115,117 +110,10 @@ def by_bank(net, person):
     return sum(one["amount_fen"] for one in orders if one["payee"] == person)
 
 
-def assumed_receipts(net):
-    mistyped, real, trusting = Stay(net), Stay(net), Stay(net, clerk=OTHER_CLERK)
-    for stay in (mistyped, real, trusting):
-        stay.report_and_pay(50000)
-        stay.report(10000)
-    trusting.expect(to_hospital_fen=-2_600_000, due_now_fen=-1_400_000, receipt_missing=False)
-    for stay in (mistyped, real):
-        stay.expect(to_hospital_fen=0, kept_fen=2_600_000, due_now_fen=0, receipt_missing=True, patient_gets_back_fen=None)
-    check(screen(net, "counter", "show").count("receipt missing") == 2, "both stays are open points")
-    check("--paid AMOUNT" in screen(net, "counter", "show", real.id), "the screen says what to do")
-    check("receipt_missing" in str(real.leave(fine=(3,))), "a clerk must name the amount")
-    check("receipt_above_bill" in str(mistyped.leave("--paid", "100000.00", fine=(3,))), "a slip is not recorded")
-    mistyped.leave("--paid", "10000.00")
-    real.leave("--paid", "50000.00")
-    real.expect(to_hospital_fen=-2_600_000, kept_fen=0, due_now_fen=-1_400_000, receipt_missing=False)
-    mistyped.expect(to_hospital_fen=0, kept_fen=2_600_000, due_now_fen=0, receipt_missing=False, patient_gets_back_fen=0)
-    response = mistyped.adjuster("fhir", "claim-response", "--claim", mistyped.claim)["entry"][0]["resource"]
-    check([(one["category"]["coding"][0]["code"], one["amount"]["value"]) for one in response["total"]] == [("benefit", 26800), ("kept", 26000), ("granted", 800)], response)
-
-
-def funds_stated_later(net):
-    stay = Stay(net)
-    stay.report(100000, funds=None)
-    stay.report(100000, funds=40000)
-    stay.expect(paid_fen=6_000_000, receipt_missing=True)
-    split = stay.leave("--paid", "60000.00")
-    check(-split["due_now_fen"] == split["patient_gets_back_fen"] == split["payers"][0]["pays_fen"] > 0, f"only the payout goes back: {split}")
-
-
-def stated_receipts(net):
-    stay, denied = Stay(net), Stay(net)
-    refusal = net.cli(CLERK, "discharge", stay.file(50000), "--paid", "500000.00", fine=(3,))
-    check("receipt_above_bill" in str(refusal), refusal)
-    status, refusal = net.post(CLERK, "/v1/discharges?paid=1", insured_stays.many_stays([person_number(901), person_number(902)]))
-    check(status == 400 and "for one stay" in refusal["message"], refusal)
-    stay.report_and_pay(50000, "--paid", "60000.00", "--above-bill")
-    stay.expect(paid_fen=6_000_000, paid_is_assumed=False, due_now_fen=-1_000_000)
-    stay.leave()
-    stay.report(50000, "--paid", "60000.00", "--above-bill")
-    stay.expect(paid_fen=5_000_000, due_now_fen=0)  # a repetition does not undo the refund
-    refusal = net.cli(CLERK, "discharge", stay.file(50000), "--paid", "45000.00", fine=(3,))
-    check("refund_differs" in str(refusal), f"a late deposit would make the patient pay again: {refusal}")
-    stay.report(50000, "--paid", "45000.00", "--confirm-refund")
-    files = net.profile("hospital-a-cashier").with_suffix("")
-    net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
-    net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
-    for command in (("discharge", stay.file(50000)), ("counter", "leave", stay.id)):
-        refusal = net.cli("hospital-a-cashier", *command, "--paid", "45000.00", fine=(1, 2, 3))
-        check("Do not hand out" in str(refusal), f"a second clerk is refused: {refusal}")
-    stay.report(50000, "--paid", "45000.00")
-    refusal = net.cli(CLERK, "discharge", stay.file(50000), "--paid", "60000.00", "--above-bill", fine=None)
-    check("may be older" in str(refusal), f"a late retry brings no replaced receipt back: {refusal}")
-    stay.report(40000)
-    stay.expect(paid_fen=4_500_000, to_hospital_fen=-500_000, kept_fen=300_000, due_now_fen=0)
-    denied.report_and_pay(50000)
-    denied.report(10000, "--refund", "0.00")
-    denied.expect(to_hospital_fen=0, kept_fen=2_600_000, due_now_fen=0, receipt_missing=False)
-
-
-def unseen_refund(net):
-    stay = Stay(net)
-    stay.id = net.cli(CLERK, "counter", "settle", stay.file(50000), "--anyway")["stay"]
-    stay.expect(due_now_fen=2_320_000)
-    stay.leave()
-    net.cli(CLERK, "discharge", stay.file(40000))
-    wait_for("a colleague sees the refund", 60, lambda: net.cli("hospital-a-cashier", "counter", "show", stay.id)["due_now_fen"] == -200_000, 0.2)
-    check("not seen" in str(stay.leave(fine=(3,))), "a repeated command records no refund")
-    stay.expect(paid_fen=2_320_000, due_now_fen=-200_000, receipt_missing=False)
-    check(stay.leave()["paid_fen"] == 2_120_000, "the refund counts after a look")
-    refusal = net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "23200.00", fine=(1, 2, 3))
-    check("changed since you saw" in str(refusal), f"an outdated screen does not undo it: {refusal}")
-    refusal = net.cli(CLERK, "discharge", stay.file(30000), "--paid", "23200.00", fine=(3,))
-    check("A clerk has recorded" in str(refusal), f"nor does the next bill: {refusal}")
-    net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway", "--wait-ms", 30000)
-    net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "19200.00")
-    check("changed since you saw" in str(stay.leave("--paid", "21200.00", fine=(1, 2, 3))), "a clerk's repeated receipt undoes no later one")
-    check("confirmed before" in str(net.cli(CLERK, "counter", "settle", stay.file(50000), "--anyway", fine=(3,))), "nor does a repeated bill")
-    check("order_unknown" in str(net.cli(CLERK, "discharge", stay.file(25000), fine=(3,))), "the last bill is a colleague's")
-    net.cli(CLERK, "discharge", stay.file(25000), "--paid", "18200.00", "--confirm-refund", "--anyway")
-    refusal = net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "19200.00", fine=(1, 2, 3))
-    check("changed since you saw" in str(refusal), f"the same after a receipt that came with a bill: {refusal}")
-    net.cli(CLERK, "counter", "reverse", stay.id, "--bill-version", 4)
-    net.cli("hospital-a-cashier", "counter", "preview", stay.file(30000), fine=None)
-    net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway")
-    check("reversed before" in str(net.cli(CLERK, "counter", "reverse", stay.id, fine=(1, 2, 3))), "or a repeated reversal")
-    net.cli(CLERK, "counter", "reverse", stay.id, "--bill-version", net.cli(CLERK, "counter", "show", stay.id)["bill_version"])
-    net.cli(CLERK, "counter", "preview", stay.file(30000), fine=None)
-    refusal = net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway", fine=(3,))
-    check("confirmed before" in str(refusal), f"a repeated bill undoes no colleague's reversal: {refusal}")
-    check("was reversed" in net.cli(CLERK, "counter", "settle", stay.file(30000), "--anyway")["message"], "who has seen it can confirm it")
-
-
-def own_late_receipt(net):
-    stay = Stay(net)
-    stay.id = net.cli(CLERK, "counter", "settle", stay.file(50000))["stay"]
-    stay.expect(due_now_fen=2_320_000)
-    stay.leave("--paid", "30000.00")
-    stay.leave()
-    stay.expect(paid_fen=2_320_000, due_now_fen=0)
-    refusal = stay.leave("--paid", "30000.00", fine=(1, 2, 3))["message"]
-    check("may be older" in refusal, f"the deposit is not paid back twice: {refusal}")
-    confirmed = ("--paid", "30000.00", "--receipt-tag", refusal.split("--receipt-tag ")[1].split()[0])
-    check(stay.leave(*confirmed)["due_now_fen"] == -680_000, "a wrong refund can be undone")
-    stay.leave("--receipt-tag", stay.leave(fine=(3,))["message"].split("--receipt-tag ")[1].split()[0])
-    check("changed since you saw" in str(stay.leave(*confirmed, fine=None)), "a confirmation counts once")
-
-
 def wrong_person(net):
     stay, right = Stay(net), Stay(net)
     stay.report_without_answer("down")
-    right.number = stay.number
+    right.number, right.exports = stay.number, {0: ""}
     right.report(50000, "--paid", "50000.00")
     right.expect(paid_fen=5_000_000, paid_is_assumed=False)
     stay.order(held="money_kept", may_be_paid=True)
@@ -241,7 +129,7 @@ def wrong_person(net):
     stay.adjuster(*outcome, "--unpaid")
     check("another outcome" in stay.adjuster(*outcome, "--reference", "B-1", fine=(1, 2, 3))["message"], "an order has one outcome")
     check(stay.adjuster("claim", "lower-payment", stay.claim)["payable_fen"] == 0, "nothing is owed")
-    stay.order(state="posted", reference="cancelled")
+    stay.order(state="cancelled")
     right.order(state="posted")
     check((by_bank(net, stay.person), by_bank(net, right.person)) == (0, 2_680_000), "only the right person is paid")
     response = stay.adjuster("fhir", "claim-response", "--claim", stay.claim)["entry"][0]["resource"]
@@ -321,36 +209,16 @@ def order_without_cover(net):
     stay.order(state="posted")
 
 
-def interim_receipts(net):
-    """What was paid for an interim bill counts when the patient comes to the counter."""
-    for options in (("--paid", "20000.00"), ()):
-        stay = Stay(net)
-        stay.report(20000, *options, interim=True)
-        stay.expect(by_bank_fen=280_000)
-        net.cli(CLERK, "counter", "settle", stay.file(30000), "--anyway")
-        stay.expect(at_counter=True, paid_fen=2_000_000, paid_is_assumed=not options, due_now_fen=200_000)
-        stay.leave()
-        refusal = net.cli(CLERK, "discharge", stay.file(30000), "--paid", "30000.00", fine=None)
-        check("lower receipt" in str(refusal), f"the open amount does not replace what the counter took: {refusal}")
-        refusal = net.cli(CLERK, "discharge", stay.file(30000), "--paid", "10000.00", fine=None)
-        check("may be older" in str(refusal), f"nor does a deposit: {refusal}")
-        stay.expect(at_counter=False, paid_fen=2_200_000, due_now_fen=0)
-
-
 def kept_files(net):
     """The amounts wait with their files, also over a restart."""
     new, corrected, overtaken = Stay(net), Stay(net), Stay(net)
-    confirmed = json.loads(new.file(40000).read_text(encoding="utf-8"))
     corrected.report_and_pay(50000)
     evaluators.stop(net, "insurer-a", "insurer-b")
     wait_for("no quorum", 60, lambda: not net.status("hospital-a")["ready"])
     for file, *options in ((new.file(50000), "--paid", "30000.00"), (corrected.file(10000), "--refund", "5000.00")):
         check("keeps the file" in net.cli(CLERK, "discharge", file, *options, fine=None)["message"], "the file is kept")
-    check("another receipt" in net.cli(CLERK, "discharge", new.file(50000), "--paid", "100.00", fine=None)["message"], "the order of two is unknown")
     for yuan, *options in ((10000, "--paid", "10000.00"), (6000,)):
         net.cli(CLERK, "discharge", overtaken.file(yuan), *options, fine=(1,))
-    status, answer = net.post(CLERK, f"/v1/discharges?anyway_for=ZY-DEMO-{new.number:05}", confirmed)
-    check(status == 503 and "keeps the file" not in answer["message"], f"a kept file would lose the confirmation: {answer}")
     net.kill("hospital-a")
     net.start("hospital-a", "insurer-a", "insurer-b")
     corrected.expect(bill_version=2, to_hospital_fen=-500_000, receipt_missing=False)
@@ -380,7 +248,7 @@ def back_up(net, node):
 
 def restored_hospital(net):
     waiting, later = Stay(net), Stay(net)
-    waiting.id = net.cli(CLERK, "counter", "settle", waiting.file(30000), "--anyway")["stay"]
+    waiting.id = net.cli(CLERK, "counter", "settle", waiting.file(30000))["stay"]
     waiting.expect(at_counter=True, due_now_fen=1_920_000)
     refunded = Stay(net)
     refunded.report_and_pay(30000, "--paid", "30000.00")
@@ -388,7 +256,7 @@ def restored_hospital(net):
     debtor.report_and_pay(30000, "--paid", "25000.00")
     debtor.expect(due_now_fen=500_000, receipt_missing=False)
     restore = back_up(net, "hospital-a")
-    debtor.leave()
+    debtor.leave("--paid", "30000.00")
     refunded.report(20000)
     refunded.expect(bill_version=2, due_now_fen=-200_000)
     waiting.leave()
@@ -397,23 +265,21 @@ def restored_hospital(net):
     evaluators.stop(net, undecided.insurer)
     undecided.report(30000)
     restore()
-    undecided.confirm(30000)
     net.start(undecided.insurer)
-    refunded.confirm(20000)
-    refunded.expect(bill_version=3, receipt_missing=True)
-    check(refunded.leave("--paid", "30000.00", "--above-bill")["due_now_fen"] == -200_000, "the refund of a lost correction is still owed")
-    undecided.expect(to_hospital_fen=0, by_bank_fen=1_080_000)
+    for stay, yuan in ((undecided, 30000), (refunded, 20000), (later, 30000)):
+        stay.send_again(yuan)
     debtor.expect(receipt_missing=True, due_now_fen=0)  # the backup has a debt that was paid since
     debtor.leave("--paid", "30000.00")
+    waiting.expect(receipt_missing=True, due_now_fen=0)
+    waiting.leave("--paid", "19200.00")
+    net.resume("hospital-a")
     debtor.expect(receipt_missing=False, due_now_fen=0)
-    waiting.expect(at_counter=False, receipt_missing=True, due_now_fen=0)
-    waiting.confirm(10000)
-    waiting.expect(bill_version=2, receipt_missing=True)
-    waiting.leave("--paid", "19200.00", "--above-bill")
-    waiting.expect(receipt_missing=False, due_now_fen=-1_000_000)
-    later.confirm(30000)
+    refunded.expect(bill_version=3, paid_fen=3_000_000, due_now_fen=-200_000)  # the refund of a lost correction is still owed
+    undecided.expect(to_hospital_fen=0, by_bank_fen=1_080_000)
+    waiting.report(10000)
+    waiting.expect(bill_version=2, at_counter=False, receipt_missing=False, due_now_fen=-1_000_000)
     later.expect(bill_version=2)
-    net.cli(CLERK, "counter", "reverse", later.id)
+    net.cli(CLERK, "counter", "reverse", later.id, "--bill-version", 2)
     later.expect(bill_version=3, reversed=True)
 
 
@@ -431,7 +297,7 @@ def restored_insurer(net):
     lower()
     restore()
     (net.root / "modes" / stay.person).unlink()
-    stay.adjuster("payment", "resume")
+    net.resume(stay.insurer)
     lower()
     stay.order(state="posted")
     check(by_bank(net, stay.person) == 80_000, "the order that came back with its first amount was held")
@@ -453,7 +319,7 @@ def death_after_a_restore(net):
     restore()
     check("policy end" in net.cli("insurer-a-registrar", "policy", "send", file, fine=(1,))["message"], "the file does not bring the death back")
     net.cli(*end, net.root / "death-again.json")
-    stay.adjuster("payment", "resume")
+    net.resume(stay.insurer)
     stay.report(50000)
     stay.order(held="payee_dead")
 
@@ -467,13 +333,12 @@ def test(make, _options):
     pay, ask = (json.dumps([sys.executable, "-SE", str(net.root / "bank.py"), str(net.root), log]) for log in ("orders", "inquiries"))
     net.configure("insurer-a", payment_program=pay)
     net.configure("insurer-b", payment_program=pay, payment_inquiry_program=ask)
-    net.configure("hospital-b", refund_assumed_receipts=1)
     net.start()
     net.insured = {}
     for insurer, serials in (("insurer-a", range(24)), ("insurer-b", range(24, 27))):
         persons = [person_number(one) for one in serials]
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
-    for story in (assumed_receipts, funds_stated_later, stated_receipts, unseen_refund, own_late_receipt, interim_receipts, wrong_person, inquiries,
+    for story in (wrong_person, inquiries,
                   dead_payee, death_on_last_day, order_without_cover, kept_files, restored_hospital, restored_insurer, death_after_a_restore):
         story(net)
         print(f"{story.__name__}: ok", flush=True)

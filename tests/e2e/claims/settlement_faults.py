@@ -28,6 +28,7 @@ TOWN, INDEMNITY = "insurer-0", "insurer-1"
 BILL, SMALLER, BY_TOWN, BY_INDEMNITY, BY_TOWN_LATER = 2_500_000, 1_500_000, 600_000, 1_500_000, 300_000
 FIRST_DAY = date(2026, 3, 2)
 NUMBERS = itertools.count(1)
+UPDATES: dict[str, int] = {}
 
 
 @dataclass
@@ -59,7 +60,10 @@ class Patient:
     def bundle(self, amount: int, other_funds: int = 0) -> Json:
         items = [{"name": "某种特殊耗材", "class": "C", "amount": text(amount)}]
         invoice = {"number": "1", "public": "0", "other_funds": text(other_funds), "items": items}
-        return bill(self.number, self.person, {"from": self.day, "to": self.day, "invoices": [invoice]})
+        out = bill(self.number, self.person, {"from": self.day, "to": self.day, "invoices": [invoice]})
+        update = UPDATES.setdefault(f"{self.number} {self.person} {amount} {other_funds}", len(UPDATES))  # each new bill is later
+        bundles.resources(out, "Claim")[0]["meta"] = {"lastUpdated": f"{self.day}T00:{update // 60:02}:{update % 60:02}+08:00"}
+        return out
 
     def settle(self, amount: int = BILL, other_funds: int = 0, **options: Any) -> Json:
         split = self.city.settle(HOSPITAL, self.bundle(amount, other_funds), anyway=True, **options)
@@ -83,7 +87,17 @@ class Patient:
         return self.city.wait(f"the payers of {self.number} are {states or 'agreed'}", probe)
 
     def leave(self, **members: Any) -> Json:
-        return self.city.ask(CLERK, f"/v1/stays/{self.stay}/leave", members)
+        """Without members, the patient pays what the split shows."""
+        if not members:
+            split = self.split()
+            members = {"paid_fen": split["paid_fen"] + split["due_now_fen"]}
+        return self.city.confirm(CLERK, f"/v1/stays/{self.stay}/leave", members)
+
+    def leave_without_amount(self) -> Json:
+        return self.city.ask(CLERK, f"/v1/stays/{self.stay}/leave", {})
+
+    def reverse(self, **members: Any) -> Json:
+        return self.city.ask(CLERK, f"/v1/stays/{self.stay}/reverse", {"bill_version": self.split()["bill_version"], **members})
 
     def settle_and_leave(self, amount: int = BILL) -> Json:
         self.settle(amount)
@@ -115,7 +129,7 @@ def silent_insurer(scene: Scene) -> None:
     begin = time.monotonic()
     expect(patient.settle(wait_ms=1000), complete=False, patient_pays_fen=BILL - BY_TOWN)
     answered = time.monotonic()
-    expect(patient.leave(), paid_fen=BILL - BY_TOWN, paid_is_assumed=False, at_counter=False)
+    expect(patient.leave_without_amount(), paid_fen=BILL - BY_TOWN, paid_is_assumed=False, at_counter=False)
     check(answered - begin >= 1 and time.monotonic() - answered < 7, "settle waits as long as it is told, and leave a few seconds at most")
     scene.city.resume(INDEMNITY)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN, 0], by_bank_fen=[0, BY_INDEMNITY], due_now_fen=0)
@@ -127,7 +141,7 @@ def silent_insurer(scene: Scene) -> None:
     scene.city.net.kill(HOSPITAL)
     scene.city.net.start(HOSPITAL)
     scene.city.follow(HOSPITAL, "bureau")
-    expect(unseen.leave(), receipt_missing=True)
+    expect(unseen.leave_without_amount(), receipt_missing=True)
     expect(unseen.leave(paid_fen=BILL), receipt_missing=False, due_now_fen=-BY_TOWN)
 
 
@@ -238,16 +252,15 @@ def wrong_person(scene: Scene) -> None:
     reissued = wrong.bundle(BILL)
     bundles.resources(reissued, "Claim")[0]["identifier"][1]["value"] += "-2"
     why = refusal(wrong, reissued)
-    check("corrected to another person" in why, f"both persons are not paid unnoticed: {why}")
-    scene.city.ask(CLERK, f"/v1/stays/{right.stay}/reverse", {})
+    check("bill_has_faults" in why, f"both persons are not paid unnoticed: {why}")
+    right.reverse()
     expect(right.wait(), reversed=True, pays_fen=[0])
-    refusal(wrong, wrong.bundle(BILL))  # a confirmation counts after a look at the faults
-    check(refusal(wrong, wrong.bundle(BILL), "&anyway=1") == "it was reported", "the first person was right after all")
+    wrong.settle(bill_version=wrong.split()["bill_version"])  # the first person was right after all
     expect(wrong.wait(), reversed=False, to_hospital_fen=[BY_TOWN])
     paid, other = Patient(scene, TOWN), Patient(scene, TOWN)
     paid.settle_and_leave()
     other.number = paid.number
-    scene.city.ask(CLERK, "/v1/discharges?anyway=1", other.bundle(BILL))
+    scene.city.ask(CLERK, "/v1/discharges", other.bundle(BILL))
     expect(paid.wait(), reversed=True, due_now_fen=BY_TOWN - BILL)
 
 
@@ -280,12 +293,11 @@ def outage(scene: Scene) -> None:
     city = scene.city
     wrong, right, reissued = (Patient(scene, TOWN) for _ in range(3))
     wrong.settle_and_leave()
-    city.settle(HOSPITAL, wrong.bundle(BILL) | {"timestamp": f"{wrong.day}T00:01:00+08:00"})  # a queued file must be dated later
     reissued.settle_and_leave()
     right.number = wrong.number
     city.pause(TOWN)
     evaluators.stop(city.net, "hospital-a", "hospital-b")
-    why = city.try_to_ask(CLERK, "/v1/discharges", right.bundle(BILL) | {"timestamp": f"{right.day}T00:02:00+08:00"})[1] or ""
+    why = city.try_to_ask(CLERK, "/v1/discharges", right.bundle(BILL))[1] or ""
     check("keeps the file" in why and "Nothing was done" not in why, f"the file is kept: {why}")
     city.wait("no quorum", lambda: not city.net.status(HOSPITAL)["ready"])
     reversal = (CLERK, f"/v1/stays/{reissued.stay}/reverse", {"request_id": "5a" * 16})
@@ -336,7 +348,7 @@ def copies_of_wrong_person(scene: Scene) -> None:
             right.settle(SMALLER, wait_ms=30_000)
             moved = right
         else:
-            city.ask(CLERK, f"/v1/stays/{wrong.stay}/reverse", {"wrong_person": True})
+            wrong.reverse(wrong_person=True)
         city.follow("hospital-b", HOSPITAL)
         for how, record in itertools.product(("read", "request"), records.values()):
             answer = access(how, record, version=1)
@@ -401,14 +413,14 @@ def wrong_person_and_invoice(scene: Scene) -> None:
         wrong.stay = scene.city.ask(CLERK, "/v1/stays/query", {"number": wrong.number})["stays"][0]["id"]
         expect(wrong.wait(), pays_fen=[BY_TOWN], to_hospital_fen=[0])
         if is_reversed_before:
-            scene.city.ask(CLERK, f"/v1/stays/{wrong.stay}/reverse", {})
+            wrong.reverse()
             expect(wrong.wait(), to_hospital_fen=[-BY_TOWN])
         right.number = wrong.number
         reissued = right.bundle(BILL - 100)
         bundles.resources(reissued, "Claim")[0]["identifier"][1]["value"] += "-2"
         why = refusal(right, reissued)
         check("--wrong-person" in why, f"both persons are not paid unnoticed: {why}")
-        scene.city.ask(CLERK, f"/v1/stays/{wrong.stay}/reverse", {"wrong_person": True})
+        wrong.reverse(wrong_person=True)
         expect(wrong.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[BY_TOWN])
         check(refusal(right, reissued) == "it was reported", "the right person's bill follows")
         first = scene.city.ask(CLERK, f"/v1/claims/{wrong.split()['payers'][0]['claim']}")["record"]
@@ -436,7 +448,7 @@ def wrong_person_without_claim(scene: Scene) -> None:
     city.follow("hospital-b", HOSPITAL)
     answer = city.ask("hospital-b-doctor", f"/v1/records/{first}/request", {"purpose": "TREAT"})
     check("no claim was filed" in answer["advice"], f"the cause of the refusal: {answer}")
-    city.ask(CLERK, f"/v1/stays/{wrong.stay}/reverse", {"wrong_person": True})
+    wrong.reverse(wrong_person=True)
     check(first in audited(stranger)[1], "without a second bill it may be anybody's")
     right.number = wrong.number
     reissued = right.bundle(SMALLER)
@@ -462,8 +474,9 @@ def right_person_after_reversal(scene: Scene) -> None:
     bundles.resources(other_bill, "Claim")[0]["identifier"][1]["value"] += "-2"
     file = net.root / "other_bill.json"
     file.write_text(json.dumps(other_bill))
-    for _ in ("reported", "repeated"):
-        screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "discharge", file, "--anyway").stdout
+    stop = net.cli(CLERK, "discharge", file, fine=(3,))["discharges"][0]
+    for accept in (("--accept", stop["fingerprint"]), ()):
+        screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "discharge", file, *accept).stdout
         check("--wrong-person" in screen, f"a second person under one number is noted: {screen}")
 
 
@@ -478,7 +491,7 @@ def unintended_versions(scene: Scene) -> None:
     check("an earlier version" in refusal(patient, interim), "an old file does not replace a newer one")
     other = bundles.with_details(patient.bundle(SMALLER + 100), interim=True)
     check("the final bill is reported" in refusal(patient, other), "nor does an interim bill the final one")
-    check(refusal(patient, interim, "&anyway=1") == "it was reported", "unless the clerk insists")
+    check(scene.city.settle(HOSPITAL, interim, anyway=True, bill_version=2)["interim"], "unless the clerk insists")
 
 
 def leave_during_decisions(scene: Scene) -> None:
@@ -491,9 +504,10 @@ def leave_during_decisions(scene: Scene) -> None:
     for fifths, patient in enumerate(patients[1:]):
         shown = patient.settle()["due_now_fen"]
         time.sleep(duration * fifths / 5)
-        left = patient.leave()
-        expect(left, receipt_missing=left["paid_fen"] != shown)
-        check(left["paid_fen"] == BILL - sum(of_payers(left, "to_hospital_fen")), f"the patient pays the rest: {left}")
+        left = patient.leave_without_amount()
+        rest = BILL - sum(of_payers(left, "to_hospital_fen"))
+        expect(left, at_counter=False, receipt_missing=rest != shown, paid_fen=rest if rest == shown else 0)
+        patient.leave(paid_fen=rest)
         expect(patient.wait(), pays_fen=[BY_TOWN, BY_INDEMNITY], to_hospital_fen=of_payers(left, "to_hospital_fen"), due_now_fen=0)
 
 
@@ -524,7 +538,8 @@ def failing_hospital(scene: Scene) -> None:
     check(corrected.operations(INDEMNITY).count("claims.decide") == 1, "nobody signs a replacement for the hospital")
     city.net.start(HOSPITAL)
     city.follow(HOSPITAL, "bureau")
-    expect(waiting.wait("no_answer", "agreed"), at_counter=False, paid_fen=BILL, paid_is_assumed=True, by_bank_fen=[0, BY_INDEMNITY])
+    expect(waiting.wait("no_answer", "agreed"), at_counter=True, paid_fen=0, by_bank_fen=[0, BY_INDEMNITY])
+    waiting.leave(paid_fen=BILL)
     city.resume(TOWN)
     expect(waiting.wait(), by_bank_fen=[0, BY_INDEMNITY], due_now_fen=-BY_TOWN)
     split = corrected.wait()
@@ -564,8 +579,6 @@ def bills_like_lost_ones(scene: Scene, regular: Patient, other: Patient, lost: d
     """`lost`: the stays U, K and M of `regular` by number. U is of the first day, the others of today."""
     city, today = scene.city, scene.days.today.isoformat()
     between = (scene.days.today - timedelta(1)).isoformat()
-    for stay in lost.values():
-        city.wait("the amounts are back", lambda: city.try_to_ask(CLERK, f"/v1/stays/{stay}")[0])
     faults = []
     for invoice in ("1", "9"):
         why = refusal(regular, visit(regular, f"U{invoice}", regular.day, invoice, has_code=invoice == "9"))
@@ -584,7 +597,7 @@ def bills_like_lost_ones(scene: Scene, regular: Patient, other: Patient, lost: d
     why = refusal(regular, readmission)
     check(lost["K"][:12] in why, f"a stay that only touches a lost one is refused: {why}")
     for number, day, invoice in (("M", today, "3"), ("U", regular.day, "1"), ("K", today, "2")):
-        expect(city.settle(HOSPITAL, visit(regular, number, day, invoice), anyway=True), stay=lost[number], bill_version=2)
+        expect(city.settle(HOSPITAL, visit(regular, number, day, invoice), anyway=True, bill_version=1), stay=lost[number], bill_version=2)
 
 
 def restored_hospital(scene: Scene) -> None:
@@ -611,7 +624,7 @@ def restored_hospital(scene: Scene) -> None:
     undecided.leave()
     mistaken = Patient(scene, TOWN)
     mistaken.settle_and_leave()
-    city.ask(CLERK, f"/v1/stays/{mistaken.stay}/reverse", {"wrong_person": True})
+    mistaken.reverse(wrong_person=True)
     mistaken.wait()
     uninsured = Patient(scene)
     uninsured.person = "999999198505040046"  # a person whom no insurer knows needs the right check digit
@@ -624,37 +637,36 @@ def restored_hospital(scene: Scene) -> None:
     for folder in ("local", "vault"):
         (net.data(HOSPITAL) / folder).rename(net.root / f"lost-{folder}")
     hints = net.run(net.programs.cli, "restore", backup, "--missing", "--config", config).stdout
-    check(all(one in hints for one in ("Only at a hospital", "payment resume", "network_card")), f"the next steps are named: {hints}")
+    check(all(one in hints for one in ("Only at a hospital", "node resume", "network_card")), f"the next steps are named: {hints}")
     city.pause(INDEMNITY)
     net.start(HOSPITAL)
     city.wait("the hospital is ready", lambda: net.status(HOSPITAL)["ready"])
-    why = refusal(patient, patient.bundle(BILL))
-    check("still fetches the amounts" in why or "a restore may have lost one" in why, f"a bill waits for the amounts of its stay: {why}")
+    check("task_open" in refusal(patient, patient.bundle(BILL)), "a lost bill waits for the acceptance")
     city.resume(INDEMNITY)
-    expect(refunded.wait(), paid_is_assumed=True, receipt_missing=True)
-    expect(patient.wait("agreed", "agreed"), file_refused=True)  # until the refused bill comes again
-    city.wait("the payment is assumed, a moment after the amounts are back", lambda: patient.split()["paid_fen"] == paid)
-    expect(patient.split(), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=paid, paid_is_assumed=True, due_now_fen=0, total=0)
+    expect(refunded.wait(), receipt_missing=True, due_now_fen=0)
+    expect(patient.wait("agreed", "agreed"), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=0, paid_is_assumed=True, due_now_fen=0, total=0)
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "show", patient.stay).stdout
     check("public funds: not known" in screen, f"no figure is invented: {screen}")
     expect(undecided.split(), share_is_unknown=True, due_now_fen=0)
     check("what is due" in str(city.try_to_ask(CLERK, f"/v1/stays/{undecided.stay}/leave", {})[1]), "an unknown share is not recorded as 0.00")
-    patient.settle()
+    for one in (corrected, undecided):
+        check("task_open" in refusal(one, one.bundle(SMALLER if one is corrected else BILL)), "so do the others")
+    for stay in lost.values():
+        city.wait("the amounts are back", lambda: city.try_to_ask(CLERK, f"/v1/stays/{stay}")[0])
+    net.resume(HOSPITAL)
+    city.wait("the resent bills are reported", lambda: all(one.split()["total"] for one in (patient, corrected, undecided)))
     expect(patient.wait(), bill_version=2, total=BILL, to_hospital_fen=[BY_TOWN, BY_INDEMNITY], due_now_fen=0)
     patient.settle(SMALLER)
     expect(patient.wait(), receipt_missing=True, due_now_fen=0)
     patient.leave(paid_fen=paid)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN_LATER, SMALLER - BY_TOWN_LATER], kept_fen=[0, 0], due_now_fen=-paid)
-    expect(corrected.wait(), pays_fen=[BY_TOWN_LATER], paid_fen=SMALLER - BY_TOWN_LATER, due_now_fen=0)
-    check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "an outdated bill is no correction")
-    corrected.settle(SMALLER)
-    corrected.wait()
-    check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "nor is it after the newest one")
+    expect(corrected.wait(), pays_fen=[BY_TOWN_LATER], paid_fen=0, due_now_fen=0)
+    check("an earlier version" in refusal(corrected, corrected.bundle(BILL)), "an outdated bill is no correction")
     expect(corrected.split(), receipt_missing=True)
     corrected.leave(paid_fen=SMALLER - BY_TOWN_LATER)
-    city.ask(CLERK, f"/v1/stays/{corrected.stay}/reverse", {})
+    corrected.reverse()
     expect(corrected.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[0], due_now_fen=BY_TOWN_LATER - SMALLER)
-    expect(undecided.settle(), paid_fen=BILL, paid_is_assumed=True, due_now_fen=0)
+    expect(undecided.split(), paid_fen=0, paid_is_assumed=True, due_now_fen=0)
     why = json.dumps(net.cli(CLERK, "counter", "show", mistaken.number, fine=(1, 2)))
     check("wrong person" in why and mistaken.stay[:12] in why, f"the number does not open a reversed stay that was lost: {why}")
     bills_like_lost_ones(scene, regular, other, lost)
@@ -664,7 +676,7 @@ def restored_hospital(scene: Scene) -> None:
     why = refusal(uninsured, original)
     check("nothing was reported" in why, f"the bill counts once: {why}")
     city.ask(CLERK, f"/v1/stays/{copy}/reverse", {})
-    expect(city.settle(HOSPITAL, original, anyway=True), stay=uninsured.stay, bill_version=2)
+    expect(city.settle(HOSPITAL, original, anyway=True, bill_version=1), stay=uninsured.stay, bill_version=2)
 
 
 def nothing_is_published(scene: Scene) -> None:
