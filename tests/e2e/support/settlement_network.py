@@ -149,21 +149,24 @@ class City:
         return answer["policies"]
 
     def confirm(self, profile: str, target: str, body: Json) -> Json:
-        """As ask(), but a person accepts the facts with which the request stops. A bill can stop for its order, and then for its faults."""
-        sent_target, sent_body = target, body
-        for _ in range(2):
-            answer, error = self.try_to_ask(profile, sent_target, sent_body)
-            if error is not None:
-                status, answer = self.net.post(profile, sent_target, sent_body)  # only this answer has the fingerprint
-                check(status == 200 or "fingerprint" in answer, f"{target.split('?')[0]} at {profile}: {error}")
-            rows = answer.get("discharges", [answer])
-            if len(rows) != 1 or not (fingerprint := rows[0].get("fingerprint")):
+        """As ask(), but a person accepts the facts with which the request stops."""
+        asked, sent = target, body
+        for _ in range(2):  # a bill can stop for its order, and then for its faults
+            answer, error = self.try_to_ask(profile, asked, sent)
+            if error is None:
+                rows = answer.get("discharges", [{}])
+                fingerprint = rows[0].get("fingerprint") if len(rows) == 1 else None
+            else:
+                status, answer = self.net.post(profile, asked, sent)  # only this answer has the fingerprint
+                fingerprint = answer.get("fingerprint")
+                check(fingerprint or status == 200, f"{target.split('?')[0]} at {profile}: {error}")
+            if not fingerprint:
                 return answer
             if "resourceType" in body:
-                sent_target = f"{target}{'&' if '?' in target else '?'}accept={fingerprint}"
+                asked = f"{target}{'&' if '?' in target else '?'}accept={fingerprint}"
             else:
-                sent_body = body | {"accept": fingerprint}
-        return self.ask(profile, sent_target, sent_body)
+                sent = body | {"accept": fingerprint}
+        return self.ask(profile, asked, sent)
 
     def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False, bill_version: int | None = None) -> Json:
         """`anyway`: the clerk accepts the bill's faults, and that it is the newest."""
