@@ -1,5 +1,5 @@
-/// A form that comes again must not undo the person's revocation (docs/spec/counter.md, Repeated
-/// requests). Only the node that took a form down knows its number, so other nodes ask that one.
+/// A form that comes again must not undo the person's revocation (docs/spec/claims.md,
+/// Revocation). Only the node that took a form down knows its number, so other nodes ask that one.
 #pragma once
 
 #include <string>
