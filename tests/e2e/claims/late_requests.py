@@ -22,8 +22,8 @@ def refused(net, text, member, *command):
     return message
 
 
-def tag_in(refusal):
-    return "--receipt-tag", refusal.split("--receipt-tag ")[1].split()[0]
+def tag_of(net, stay):
+    return "--receipt-tag", net.cli(CLERK, "counter", "show", stay.id, fine=None)["receipt_tag"]
 
 
 def corrected_stay(net):
@@ -31,31 +31,30 @@ def corrected_stay(net):
     stay = Stay(net)
     stay.id = net.cli(CLERK, "counter", "settle", stay.file(50000), "--wait-ms", 30000)["stay"]
     stay.leave()
-    net.cli(CLERK, "counter", "settle", stay.file(40000), "--anyway")
+    net.cli(CLERK, "counter", "settle", stay.file(40000), "--wait-ms", 30000)
     stay.expect(due_now_fen=-200_000)
-    net.cli(CASHIER, "counter", "show")  # the list does not count as a look
     return stay
 
 
 def receipts(net):
     stay = corrected_stay(net)
     leave = ("counter", "leave", stay.id)
-    refused(net, "not seen", CASHIER, *leave)
-    net.cli(CASHIER, "counter", "show", stay.id)
-    check("request_id" in net.post(CLERK, f"/v1/stays/{stay.id}/leave", {})[1]["message"], "a bare request may be the first one again")
-    stay.leave("--paid", "22600.00", *tag_in(refused(net, "may be older", CLERK, *leave, "--paid", "22600.00")))
-    refused(net, "total payment of 22,600.00", CASHIER, *leave)  # its screen has the whole refund
-    stay.leave()
+    refused(net, "may be older", CLERK, *leave, "--paid", "22600.00")
+    old_tag = tag_of(net, stay)
+    stay.leave("--paid", "22600.00", *old_tag)
+    refused(net, "receipt_missing", CASHIER, *leave)  # its screen has the whole refund
+    refused(net, "receipt has changed", CASHIER, *leave, "--paid", "21200.00", *old_tag)
+    stay.leave("--paid", "21200.00")
     for total in ("5000.00", "22000.00"):
         refused(net, "may be older", CLERK, *leave, "--paid", total)
     for member in (CLERK, CASHIER):
-        net.cli(member, "counter", "show", stay.id)
-        message = refused(net, "recorded one of 21,200.00", member, *leave, "--paid", "23200.00")
+        refused(net, "recorded one of 21,200.00", member, *leave, "--paid", "23200.00")
     stay.expect(paid_fen=2_120_000, due_now_fen=0)
-    net.cli(CASHIER, *leave, "--paid", "23200.00", *tag_in(message))
+    net.cli(CASHIER, *leave, "--paid", "23200.00", *tag_of(net, stay))
     stay.expect(due_now_fen=-200_000)
-    refused(net, "may be older", CLERK, *leave)
-    refused(net, "confirmed before", CLERK, "counter", "settle", stay.file(50000), "--anyway")
+    refused(net, "receipt_missing", CLERK, *leave)
+    refused(net, "bill_has_faults", CLERK, "counter", "settle", stay.file(50000))
+    stay.expect(bill_version=2)
 
 
 def deposits(net):
@@ -67,15 +66,16 @@ def deposits(net):
 
 def reversals(net):
     stay = corrected_stay(net)
-    reverse, settle = ("counter", "reverse", stay.id), ("counter", "settle", stay.file(40000), "--anyway")
-    refused(net, "--bill-version 2", CASHIER, *reverse)
-    check(net.cli(CLERK, *reverse)["reversed"], "its sender knows the bill")
-    refused(net, "confirmed before", CLERK, *settle)
-    net.cli(CLERK, "counter", "preview", stay.file(40000), fine=None)
-    net.cli(CLERK, *settle)
+    reverse, settle = ("counter", "reverse", stay.id), ("counter", "settle", stay.file(40000))
+    for member in (CLERK, CASHIER):
+        refused(net, "--bill-version 2", member, *reverse)
+    check(net.cli(CLERK, *reverse, "--bill-version", 2)["reversed"], "a named bill is reversed")
+    refused(net, "bill_has_faults", CLERK, *settle)
+    net.cli(CLERK, *settle, "--bill-version", 3, network.ACCEPT)
     for options in ((), ("--bill-version", 2)):
-        refused(net, "--bill-version 4", CLERK, *reverse, *options)
-    check(net.cli(CASHIER, *reverse, "--bill-version", 4)["reversed"], "a named bill is reversed")
+        net.cli(CLERK, *reverse, *options, fine=None)
+        stay.expect(bill_version=4, reversed=False)
+    check(net.cli(CASHIER, *reverse, "--bill-version", 4)["reversed"], "the bill that came back is reversed")
 
 
 def repayments(net):
@@ -137,7 +137,7 @@ def overpaid_at_counter(net):
     net.insured["insurer-a"].append(net.insured["insurer-a"][-1])
     first, second = Stay(net), Stay(net)
     for stay, yuan in ((first, 21000), (second, 20000)):
-        stay.id = net.cli(CLERK, "counter", "settle", stay.file(yuan), "--anyway", "--wait-ms", 30000)["stay"]
+        stay.id = net.cli(CLERK, "counter", "settle", stay.file(yuan), network.ACCEPT, "--wait-ms", 30000)["stay"]
         stay.claim = stay.leave()["payers"][0]["claim"]
     net.cli(CLERK, "counter", "reverse", first.id)
     second.expect(kept_fen=1_320_000, paid_fen=400_000)
@@ -151,15 +151,15 @@ def is_undone(net, stay):
 
 def receipt_of_two_persons(net):
     stay = overpaid_at_counter(net)
-    stay.leave("--paid", "7000.00", "--above-bill")
+    stay.leave("--paid", "7000.00", "--above-bill", network.ACCEPT)
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
     is_undone(net, stay)
     shown = net.cli(CLERK, "counter", "show", stay.id)
     check(shown["due_now_fen"] == -700_000 and not shown["complete"], f"the refund waits for its owners: {shown}")
     check("share was 4,000.00" in net.cli(CLERK, "counter", "show", stay.id)["payers"][0]["reason"], "the clerk learns the patient's part")
     refused(net, "of two persons", CLERK, "counter", "leave", stay.id)
-    refused(net, "First divide", CLERK, "counter", "leave", stay.id, "--paid=3000.00", "--wrong-person-paid=3000.00")
-    refused(net, "Check the signs", CLERK, "counter", "leave", stay.id, "--paid=4000.00", "--wrong-person-paid=-3000.00")
+    refused(net, "parts of both persons", CLERK, "counter", "leave", stay.id, "--paid=3000.00", "--wrong-person-paid=3000.00")
+    refused(net, "parts of both persons", CLERK, "counter", "leave", stay.id, "--paid=4000.00", "--wrong-person-paid=-3000.00")
     check(stay.leave("--paid", "0.00")["due_now_fen"] == 0, "a stated total is recorded")
 
 
@@ -174,7 +174,7 @@ def repaid_by_wrong_person(net, reference, *receipt):
     stay = overpaid_at_counter(net)
     booking = stay.adjuster("claim", "money-back", stay.claim, "--amount", "3000.00", "--reference", reference)["decision"]
     if receipt:
-        stay.leave(*receipt, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *receipt)))
+        stay.leave(*receipt, *tag_of(net, stay))
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
     is_undone(net, stay)
     return stay, ("claim", "cancel-money-back", stay.claim, "--decision", booking, "--reason", "typo", "--right-amount", "1200.00")
@@ -189,7 +189,7 @@ def patient_comes_first(net):
     check("退给保险公司的 3,000.00" in letter_of(stay), "the letter names the refund")
     for total in ("--paid=0", "--paid=-3000.00"):
         refused(net, "of two persons", CLERK, "counter", "leave", stay.id, total)
-    refused(net, "one person at a time", CLERK, "counter", "leave", stay.id, "--paid", "1000.00", "--wrong-person-paid", "3000.00")
+    refused(net, "parts of both persons", CLERK, "counter", "leave", stay.id, "--paid", "1000.00", "--wrong-person-paid", "3000.00")
     check("person still gets 3,000.00" in settle_with(net, stay, "patient")["payers"][0]["reason"], "the clerk learns whose money is left")
     stay.adjuster(*cancel)
     stay.expect(pays_fen=0, to_hospital_fen=120_000, due_now_fen=-120_000)
@@ -206,7 +206,7 @@ def wrong_person_comes_first(net):
     stay.adjuster(*cancel)
     stay.expect(kept_fen=180_000, to_hospital_fen=300_000, due_now_fen=-400_000)
     check("owes the insurer 1,800.00" in settle_with(net, stay, "patient")["payers"][0]["reason"], "the patient gets all")
-    stay.leave("--paid=-1200.00", "--wrong-person-paid=-1200.00", "--above-bill")
+    stay.leave("--paid=-1200.00", "--wrong-person-paid=-1200.00", "--above-bill", network.ACCEPT)
     stay.expect(kept_fen=0, to_hospital_fen=120_000, due_now_fen=0)
 
 
@@ -227,14 +227,14 @@ def bank_payout_repaid_at_counter(net):
     stay.report_and_pay(50000, "--paid", "50000.00")
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
     stay.expect(kept_fen=2_680_000)
-    refused(net, "also changes the real patient's part", CLERK, "counter", "leave", stay.id, "--paid=50000.00", "--wrong-person-paid=4000.00", "--above-bill")
-    refused(net, "more than is due here", CLERK, "counter", "leave", stay.id, "--paid=90000.00", "--wrong-person-paid=40000.00")
-    stay.leave("--paid=54000.00", "--wrong-person-paid=4000.00")
+    refused(net, "parts of both persons", CLERK, "counter", "leave", stay.id, "--paid=50000.00", "--wrong-person-paid=4000.00", "--above-bill")
+    refused(net, "receipt_above_bill", CLERK, "counter", "leave", stay.id, "--paid=90000.00", "--wrong-person-paid=40000.00")
+    stay.leave("--paid=54000.00", "--wrong-person-paid=4000.00", "--above-bill", network.ACCEPT)
     stay.expect(kept_fen=2_280_000, to_hospital_fen=-400_000, due_now_fen=-5_000_000)
     check("22,800.00" in letter_of(stay), "the letter deducts the repayment")
     for part, total in (1000, 51000), (0, 50000):
         mistyped = (f"--paid={total}.00", f"--wrong-person-paid={part}.00")
-        stay.leave(*mistyped, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *mistyped)))
+        stay.leave(*mistyped, *tag_of(net, stay))
         stay.expect(kept_fen=(26800 - part) * 100, to_hospital_fen=-part * 100, due_now_fen=-5_000_000)
         letter = letter_of(stay)
         check(f"共多付 {26800 - part:,}.00" in letter and "由医院退还" not in letter, letter)
@@ -248,12 +248,12 @@ def repaid_before_reversal(net):
     stay = Stay(net)
     stay.report_and_pay(50000, "--paid", "50000.00")
     more = ("--paid=54000.00", "--above-bill")
-    stay.leave(*more, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *more)))
+    stay.leave(*more, *tag_of(net, stay))
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
     network.wait_for("the reversal's decision", 30, lambda: net.cli(CLERK, "counter", "show", stay.id, fine=None)["payers"][0].get("kept_fen"))
     check(not net.cli(CLERK, "counter", "show", stay.id, fine=None)["complete"], "the counter asks for the parts")
     refused(net, "the letter waits", "insurer-a-adjuster", "letter", "deliver", stay.claim)
-    refused(net, "leaves the real patient 50,000.00", CLERK, "counter", "leave", stay.id, "--paid=54000.00", "--wrong-person-paid=4000.00")
+    refused(net, "parts of both persons", CLERK, "counter", "leave", stay.id, "--paid=54000.00", "--wrong-person-paid=4000.00")
     stay.leave("--paid=54000.00", "--wrong-person-paid=4000.00", "--above-bill")
     stay.expect(kept_fen=2_280_000)
     check("共多付 22,800.00" in letter_of(stay), "the letter deducts the repayment")

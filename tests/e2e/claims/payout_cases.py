@@ -9,6 +9,7 @@ import sys
 from datetime import date
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from consortium.join import has_snapshot
 from support import evaluators
 from support import network
 from support.network import bundles, check
@@ -99,7 +100,7 @@ class Scene:
         stay_id = self.city.settle(at, bundle, wait_ms=10_000, refund=refund, anyway=True)["stay"]
         clerk = f"{at}-registrar"
         split = self.city.wait(f"the split of {name}", lambda: (one := self.net.cli(clerk, "counter", "show", stay_id))["complete"] and one)
-        self.net.cli(clerk, "counter", "leave", stay_id)
+        self.net.cli(clerk, "counter", "leave", stay_id, f"--paid={(split['paid_fen'] + split['due_now_fen']) / 100:.2f}")
         return [one["claim"] for one in split["payers"]]
 
     def cases(self, insurer, name=None):
@@ -212,6 +213,7 @@ def preview_after_death(scene):
 
     scene.end("deceased", "death", "2027-02-05")
     scene.city.follow(HOSPITAL, TOWN)
+    scene.city.wait("the other insurer has fetched the death", lambda: preview("2027-02-06")[1][-1] == "person_decides")
     check(preview("2027-02-05") == (True, ["agreed"] * 2), "a stay that ends on the day of the death")
     check(preview("2027-02-06") == (False, ["person_decides"] * 2), "the preview promises no amount")
 
@@ -252,6 +254,13 @@ def wait_until_checked(scene, insurer):
 def snapshot_and_reindex(scene):
     """The private insurer never sees the block in which the city decided."""
     net = scene.net
+
+    def is_in_snapshots():
+        """A node joins with the first snapshot that is offered, so each peer needs a later one. A recorded access adds a block."""
+        net.cli(ADJUSTER, "policy", "show", scene.policy[TOWN, "late"])
+        return all(has_snapshot(net, name, above=scene.decided_height) for name in net.processes)
+
+    network.wait_for("a snapshot after the city's decision", 180, is_in_snapshots, every=0)
     for part in ("store", "log", "snapshots"):
         shutil.rmtree(net.data(PRIVATE) / part, ignore_errors=True)
     net.start(PRIVATE, options=["--join"])

@@ -111,7 +111,7 @@ def test(make, _):
     net.start()
     net.enrol([FIRST, SECOND], product=insured_stays.publish(net, "full-indemnity"))
     # The hospital uses the first number again.
-    claims = [report(net, 1, FIRST, 3112.9, "ZY-1"), report(net, 2, FIRST, 500.0, "ZY-2"), report(net, 3, SECOND, 70.0, "ZY-1", "--anyway")]
+    claims = [report(net, 1, FIRST, 3112.9, "ZY-1"), report(net, 2, FIRST, 500.0, "ZY-2"), report(net, 3, SECOND, 70.0, "ZY-1", network.ACCEPT)]
     check_terms(net, *claims)
     check_short_ids(net, claims[0])
     check_recorded(net, claims[0])
