@@ -57,7 +57,7 @@ class HeartPatient:
         self.story.tell(self.network.ask(ADJUSTER, "risk", "show", stops[0]["flag"])["sentence_en"])
         corrected = self.network.directory / "stopped-corrected.json"
         corrected.write_text(json.dumps(bill(beds=DAYS), ensure_ascii=False), encoding="utf-8")
-        self.network.ask("hospital-a-registrar", "discharge", str(corrected))
+        self.network.ask("hospital-a-registrar", "discharge", str(corrected), "--bill-version", "1")
         self.story.payments.settled("stopped", report, 42000, payee="hospital")  # 3 × 40.00 + 240.00 + 60.00
         # A correction is settled at the counter, where the patient gets back all that he had paid.
         self.network.ask("hospital-a-registrar", "counter", "leave", "ZY-DEMO-00020", "--paid", "0.00")

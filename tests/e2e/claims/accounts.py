@@ -45,10 +45,10 @@ def get(net, profile, target):
     return answer
 
 
-def settle(net, bill, hospital="hospital-a"):
+def settle(net, bill, hospital="hospital-a", corrects=0):
     """Settles or corrects a bill at the counter and lets the patient go. Returns the payout."""
     clerk = f"{hospital}-registrar"
-    split = post(net, clerk, "/v1/counter/settle?wait_ms=30000&anyway=1", bill)  # all stays are of today
+    split = post(net, clerk, "/v1/counter/settle?wait_ms=30000" + (f"&bill_version={corrects}" if corrects else ""), bill)
     check(split["complete"], f"the insurer has decided: {split}")
     if split["at_counter"]:
         post(net, clerk, f"/v1/stays/{split['stay']}/leave", {})
@@ -115,7 +115,7 @@ def first_month(net, month):
     """Hospital A has an account of 6,500.00 with insurer A, hospital B one of 0.00 with it and one of 700.00 with insurer B."""
     settle(net, bill_of(1, ANNA, 5000.0))
     settle(net, bill_of(2, ANNA, 2000.0, FORMULA))
-    settle(net, bill_of(2, ANNA, 1500.0, FORMULA))
+    settle(net, bill_of(2, ANNA, 1500.0, FORMULA), corrects=1)
     settle(net, bill_of(3, ANNA, 0.0), "hospital-b")
     settle(net, bill_of(4, BORIS, 700.0), "hospital-b")
     later = insured_stays.report(net, 5, BORIS, [("surgery", 100.0, "A")])["claims"][0]["claim"]
@@ -176,7 +176,7 @@ def negative(net, clock, month):
     net.kill("hospital-a")
     shutil.copytree(local, saved)
     net.start("hospital-a")
-    settle(net, bill_of(1, ANNA, 4000.0))
+    settle(net, bill_of(1, ANNA, 4000.0), corrects=1)
     expect(net, CLERK, "insurer-a", month, sum_fen=-100000, we_receive=False)
     expect(net, ADJUSTER, "hospital-a", month, sum_fen=-100000, we_receive=True)
     net.kill("hospital-a")

@@ -110,7 +110,7 @@ def check_outcomes(net):
     net.cli(adjuster, "payment", "send")
     hidden = expect(large, settled, "not_shown", None, profile="bureau-compliance")
     network.check(not (hidden["person"] or hidden["patient_name"] or hidden["reasons"]), f"only the insurer has details: {hidden}")
-    net.post("hospital-a-registrar", "/v1/counter/settle?refund=0", network.bundles.stay(12, person, [("drug", 9000.0, "C")]))
+    net.post("hospital-a-registrar", "/v1/counter/settle?refund=0&bill_version=1", network.bundles.stay(12, person, [("drug", 9000.0, "C")]))
     expect(large, settled, "overpaid", 2680000, version=2)
     expect(bill(13, 5000.0), settled, "set_off", 0)
     net.cli(adjuster, "policy", "manual-review", net.cli(adjuster, "claim", "show", large)["policy"], "--reason", "抽查")

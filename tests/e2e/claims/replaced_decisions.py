@@ -1,6 +1,7 @@
 """At the claims desk, for the person and for auditors: decisions that replace each other, versions of a bill,
 payouts to the hospital, overpayments, and an insurer that has lost local/."""
 
+import datetime
 import json
 import os
 import pathlib
@@ -28,6 +29,13 @@ KINDS = {"hospital-a": "hospital:vote", "hospital-b": "hospital+pharmacy:vote", 
 EXCLUDED = ("O80.000", "顺产")
 
 
+def changed_now(bundle):
+    """As a billing system that dates its invoices sends it, so that the bill follows the earlier ones."""
+    for claim in bundles.resources(bundle, "Claim"):
+        claim["meta"] = {"lastUpdated": datetime.datetime.now(bundles.ZONE).isoformat(timespec="milliseconds")}
+    return bundle
+
+
 def saved(net, bundle):
     file = net.root / "bill.json"
     file.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
@@ -36,7 +44,7 @@ def saved(net, bundle):
 
 def send(net, bundle, clerk=CLERK, *options):
     """The claims by insurer."""
-    sent = net.cli(clerk, "discharge", saved(net, bundle), *options)["discharges"][0]
+    sent = net.cli(clerk, "discharge", saved(net, changed_now(bundle)), *options)["discharges"][0]
     return {one["insurer"]: one["claim"] for one in sent["claims"]}
 
 
@@ -100,7 +108,7 @@ def sign_twice(net, claim, *ruling):
 def corrected_bill(net):
     """A drug is returned after two insurers have paid."""
     drugs = [("靶向药", 27000.0, "C"), ("止吐药", 3000.0, "C")]
-    claims = send(net, bundles.stay(1, CORRECTED, drugs))
+    claims = send(net, bundles.stay(1, CORRECTED, drugs), CLERK, "--paid", "30000.00")
     claim, later = (claims[net.institution(name)] for name in ("insurer-a", "insurer-b"))
     wait(net, claim, 1)
     wait(net, later, 1, adjuster="insurer-b-adjuster")
@@ -175,7 +183,7 @@ def audits(net, claim, later):
 def kept_money(net):
     claim = file_claim(net, bundles.stay(2, OVERPAID, [("靶向药", 50000.0, "C")]))
     wait(net, claim, 1)
-    status, split = net.post(CLERK, "/v1/counter/settle?refund=0", bundles.stay(2, OVERPAID, [("靶向药", 10000.0, "C")]))
+    status, split = net.post(CLERK, "/v1/counter/settle?refund=0&bill_version=1", bundles.stay(2, OVERPAID, [("靶向药", 10000.0, "C")]))
     check(status == 200, f"only the report was wrong: {split}")
     wait(net, claim, 2)
 
@@ -224,7 +232,7 @@ def hold(net, number, corrected):
     bank.start()
     claim = file_claim(net, bundles.stay(number, UNPAID, [("靶向药", 50000.0, "C")]))
     network.wait_for("the order is refused", 30, lambda: order_of(net, claim).get("state") == "refused")
-    net.post(CLERK, "/v1/counter/settle?refund=0", bundles.stay(number, UNPAID, [("靶向药", corrected, "C")]))
+    net.post(CLERK, "/v1/counter/settle?refund=0", changed_now(bundles.stay(number, UNPAID, [("靶向药", corrected, "C")])))
     wait(net, claim, 2, "decided")
     network.wait_for("the order is held", 30, lambda: "held" in order_of(net, claim)["reason"])
     network.wait_for("its case is listed", 30, lambda: claim in [one["claim"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]])
@@ -238,7 +246,7 @@ def held_order(net):
     claim = hold(net, 7, 1000.0)
     net.cli(ADJUSTER, "claim", "lower-payment", claim)
     wait(net, claim, 2)
-    check(payments(net, claim) == [0] and order_of(net, claim)["reference"] == "cancelled", f"nothing was due: {order_of(net, claim)}")
+    check(payments(net, claim) == [0] and order_of(net, claim)["state"] == "cancelled", f"nothing was due: {order_of(net, claim)}")
 
     claim = hold(net, 17, 9000.0)
     net.cli(ADJUSTER, "payment", "send")
@@ -267,7 +275,7 @@ def rulings(net):
         return bundles.stay(3, RULED, list(items), diagnosis=EXCLUDED)
 
     surgery, bed, cosmetic = ("手术", 3000.0, "A", "S1"), ("床位", 200.0, "A", "B1"), ("整形", 500.0, "A", "C1")
-    claim = file_claim(net, bill(surgery, cosmetic))
+    claim = file_claim(net, bill(surgery, cosmetic), CLERK, "--paid", "3500.00")
     wait(net, claim, 1, "in_review")
     net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse-item", "2=整形项目")
     wait(net, claim, 1)
@@ -322,7 +330,7 @@ def prescription_twice(net):
         bundles.resources(bundle, "Patient")[0]["identifier"][0]["value"] = BUYER
         for identifier in bundles.resources(bundle, "Claim")[0]["identifier"][1:]:
             identifier["value"] += str(number)
-        return file_claim(net, bundle, "hospital-b-registrar", "--anyway")
+        return file_claim(net, bundle, "hospital-b-registrar", network.ACCEPT)
 
     wait(net, sale(1), 1)
     second = sale(2)
@@ -340,7 +348,7 @@ def invoice_of_a_correction(net):
     send(net, own)
     code, number = (one["value"] for one in bundles.resources(other, "Claim")[0]["identifier"][:2])
     bundles.resources(own, "Claim")[0]["identifier"][1]["value"] = number
-    send(net, own, CLERK, "--anyway")  # it drops its first invoice
+    send(net, own, CLERK, network.ACCEPT)  # it drops its first invoice
     net.equal_roots()
     found = net.cli("bureau-compliance", "audit", "invoice", "--code", code, "--number", number)["invoices"][0]
     check(len(found["doubled"]) == 2, f"the report and the correction: {found}")
@@ -368,7 +376,7 @@ def lost_store(net, corrected, overpaid, by_bank):
         one["amount_fen"] for one in net.cli(ADJUSTER, "payment", "list", fine=None).get("payments", [])), every=1)
     network.wait_for("the openings are back", 120, lambda: "local/ lacks" not in str(net.status("insurer-a")["warnings"]), every=0.5)
     check(payouts(net, overpaid) == before, "the decisions are as before")
-    net.cli(ADJUSTER, "payment", "resume")
+    net.resume("insurer-a")
     rest = net.cli(ADJUSTER, "claim", "money-back", overpaid, "--amount", "6000.00", "--reference", "B-2")
     check(figures(rest)[:3] == (80000, -600000, 0), f"the kept part is known: {rest}")
     send(net, reversal(bundles.stay(1, CORRECTED, [("靶向药", 27000.0, "C")])))
@@ -381,7 +389,6 @@ def lost_store(net, corrected, overpaid, by_bank):
 def test(make, _options):
     net = make(institutions=[f"{name}:Name of {name}:{kinds}" for name, kinds in KINDS.items()])
     adapters.send_notices(net, "insurer-a")
-    net.configure("hospital-a", refund_assumed_receipts=1)
     net.start()
     full = bundles.product("full-indemnity") | {"payer_rank": 30}
     net.enrol([CORRECTED, OVERPAID, DOUBTFUL, UNPAID], product=insured_stays.publish(net, "tyynb-demo-2026"))

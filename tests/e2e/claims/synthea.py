@@ -72,7 +72,11 @@ def report_all(net, bundles, problem, *options):
     """{claim: encounter number} of all discharges. Synthea lets some stays of a person overlap."""
     claims = {}
     for file in bundles.files:
-        for stay in net.cli("hospital-a-registrar", "discharge", file, "--anyway", *options)["discharges"]:
+        report = ("hospital-a-registrar", "discharge", file, *options)
+        for stay in net.cli(*report, fine=(0, 3))["discharges"]:
+            if "fingerprint" in stay:
+                accepted = net.cli(*report, "--accept", stay["fingerprint"], fine=(0, 3))["discharges"]
+                stay = next(one for one in accepted if one["encounter"] == stay["encounter"])
             network.check(stay["outcome"] == "filed" and len(stay["claims"]) == 1, f"{file.name}: {stay}")
             network.check(stay["problems"] == [f"{problem} {SHORT}"], f"{file.name}: {stay['problems']}")
             claims[stay["claims"][0]["claim"]] = stay["encounter"]

@@ -55,8 +55,8 @@ class Scene:
         invoice = {"number": "1", "public": "0", "items": [{"name": "surgery", "class": "A", "amount": amount}]}
         return bill(f"ZY-{number:06}", self.persons[person], {"from": day, "to": day, "invoices": [invoice]}, version)
 
-    def settle(self, bundle):
-        split = self.ask(CLERK, "/v1/counter/settle?wait_ms=30000&anyway=1", bundle)
+    def settle(self, bundle, query=""):
+        split = self.ask(CLERK, f"/v1/counter/settle?wait_ms=30000{query}", bundle)
         check(split["complete"], f"the insurer has decided: {split}")
 
     def statistics(self, what, holds, node="insurer-c"):
@@ -179,7 +179,7 @@ def months_of_payouts(scene):
     net = scene.net
     for number in range(10):
         scene.settle(scene.bill(number, number, f"{1000 + number}.01"))
-    scene.settle(scene.bill(0, 0, "400.00", version=2))
+    scene.settle(scene.bill(0, 0, "400.00", version=2), "&bill_version=1")
     claim = decide_alone(scene)
 
     def challenges():
