@@ -7,11 +7,9 @@
 
 #include "cli/persons/list_input.h"
 #include "cli/runtime/output.h"
-#include "contracts/calendar.h"
-#include "formats/input/sheet.h"
-#include "formats/input/table.h"
 #include "ledger/genesis.h"
 #include "node/insurance/deaths/deaths_api.h"
+#include "node/insurance/policies/list_confirmation.h"
 
 namespace baolian::cli {
 namespace {
@@ -50,21 +48,14 @@ Result<DeathList> read_death_list(const Context& context, const DeathListOptions
   while (true) {
     TRY(std::optional<input::ListRow> row, reader.next());
     if (!row) break;
-    const auto day =
-        input::read_day(reader.cell(*row, input::ListColumn::to), genesis.utc_offset_minutes);
-    if (!row->note && !options.are_alive && (!day || *day <= 0)) {
-      reader.refuse(*row, {input::LineCode::other,
-                           "it has no day of death; write one such as 2027-03-02, or name its "
-                           "column with --columns to=LETTER"});
-    }
+    const auto day = options.are_alive
+                         ? std::optional<std::string>("alive")
+                         : node::day_of_death(reader, *row, genesis.utc_offset_minutes);
     if (row->note) {
       out.refused.push_back({{"line", row->row.line}, {"reason", row->note.reason()}});
       continue;
     }
-    out.in.lines.push_back({{row->person},
-                            options.are_alive
-                                ? "alive"
-                                : contracts::civil_date_text(static_cast<std::uint32_t>(*day))});
+    out.in.lines.push_back({{row->person}, day.value_or("")});
     out.places.push_back(row->row.line);
   }
   TRY(confirm_list(options.list, open,

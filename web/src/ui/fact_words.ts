@@ -68,6 +68,14 @@ export const factWords = defineWords({
   reported_by: ['报送方', 'Reported by'],
   change: ['变更', 'Change'],
 
+  action: ['操作', 'Action'],
+  file: ['文件', 'File'],
+  rows: ['行数', 'Rows'],
+  columns_read: ['已读取的列', 'Columns read'],
+  column_not_read: ['未读取的列', 'Column not read'],
+  unknown_column: ['未识别的列', 'Unknown column'],
+  skipped: ['已跳过', 'Skipped'],
+
   backup: ['备份时间', 'Backup'],
   restored: ['恢复时间', 'Restored'],
   behind: ['节点状态', 'This node'],

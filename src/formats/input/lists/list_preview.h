@@ -56,6 +56,7 @@ struct ListPreview {
   std::vector<std::string> skipped = {};
   bool needs_accept = false;
   Hash fingerprint = {};
+  std::vector<std::string> heading = {};
 
   FIELDS(ListPreview){
       FIELD(action, at_most(UINT32_MAX), "what is done with the persons, in English"),
@@ -68,6 +69,8 @@ struct ListPreview {
       FIELD(skipped, list_of_bytes(UINT32_MAX, UINT32_MAX), "sheets and rows"),
       FIELD(needs_accept, "an unknown column has content"),
       FIELD(fingerprint, "of the file's bytes, the options and this preview, for `accept`"),
+      FIELD(heading, list_of_bytes(UINT32_MAX, UINT32_MAX),
+            "of a check with options: for a `layout` of /v1/senders"),
   };
 };
 

@@ -28,6 +28,7 @@ struct CheckedListLine {
   std::optional<std::string> reason_zh = {};
   std::optional<std::string> guardian = {};
   std::optional<std::uint64_t> paid_fen = {};
+  std::optional<std::string> died_on = {};
 
   FIELDS(CheckedListLine){
       FIELD(line, "of the file, from 1"),
@@ -38,6 +39,7 @@ struct CheckedListLine {
       OMITTED_FIELD(reason_zh, "in Chinese"),
       OMITTED_FIELD(guardian, "who agreed for a child"),
       OMITTED_FIELD(paid_fen, "the premium that the line states"),
+      OMITTED_FIELD(died_on, "in a list of deaths"),
   };
 };
 
@@ -52,7 +54,7 @@ struct CheckList {
   static constexpr v1::Route kRoute{
       .method = "POST",
       .path = "/v1/lists/check",
-      .summary = "Reads a list of agreements or of premiums received. Stores nothing.",
+      .summary = "Reads a list of agreements, premiums received or deaths. Stores nothing.",
       .roles = {Role::data_officer, Role::attestor},
       .retry = Retry::runs_again,
   };
@@ -72,7 +74,7 @@ struct CheckList {
     FIELDS(In){
         INPUT(file_base64, "the list; 2 MiB and 10,000 rows at most", .is_required = true),
         INPUT(file_name, "its name"),
-        INPUT(purpose, "`agreed` or `received`", .is_required = true),
+        INPUT(purpose, "`agreed`, `received` or `deaths`", .is_required = true),
         INPUT(to, "for `agreed`: the last day of the consents"),
         INPUT(columns, "as --columns of baolian consent agreed"),
         INPUT(rows, "as --rows of that command"),
@@ -114,7 +116,8 @@ CheckedListLine checked_list_line(const input::ListReader& list, const input::Li
 
 Result<std::string> action_of_checked_list(const CheckList::In& in) {
   if (in.purpose == "received") return std::string("record that the premiums were paid");
-  if (in.purpose != "agreed") return api::bad_body("'purpose' must be agreed or received");
+  if (in.purpose == "deaths") return std::string("enter deaths in the register");
+  if (in.purpose != "agreed") return api::bad_body("'purpose' must be agreed, received or deaths");
   TRY(v1::day_of(in.to, "to"));
   return "record consents until " + in.to.value_or("");
 }
@@ -132,8 +135,9 @@ Result<std::string> check_person_list(const ApiCall& call, const CheckList::In& 
   const UploadedList upload{TableFile::of_bytes(as_text(bytes), in.file_name.value_or("the file")),
                             choices, in.accept, in.preview};
   const ledger::Genesis& genesis = call.services.genesis;
-  const auto purpose =
-      in.purpose == "agreed" ? input::ListPurpose::consents : input::ListPurpose::premiums;
+  const auto purpose = in.purpose == "agreed"   ? input::ListPurpose::consents
+                       : in.purpose == "deaths" ? input::ListPurpose::deaths
+                                                : input::ListPurpose::premiums;
   TRY(input::ListReader list,
       input::ListReader::open(upload.file.open, {purpose, choices, genesis.person_id_systems,
                                                  genesis.minor_digits, kCheckedListLimits}));
@@ -142,10 +146,15 @@ Result<std::string> check_person_list(const ApiCall& call, const CheckList::In& 
   };
   std::string lines;  // as text: a tree of all cells takes several times the memory
   while (true) {
-    TRY(const std::optional<input::ListRow> row, list.next());
+    TRY(std::optional<input::ListRow> row, list.next());
     if (!row) break;
     if (!lines.empty()) lines += ',';
-    lines += text_of(api::answer_json(checked_list_line(list, *row)));
+    const auto died_on = purpose == input::ListPurpose::deaths
+                             ? day_of_death(list, *row, genesis.utc_offset_minutes)
+                             : std::nullopt;
+    CheckedListLine line = checked_list_line(list, *row);
+    line.died_on = died_on;
+    lines += text_of(api::answer_json(line));
   }
   if (lines.empty()) return api::bad_body("the list has no person's number");
   CheckList::Out out{.preview = list.preview()};

@@ -3,9 +3,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "contracts/calendar.h"
 #include "crypto/hash.h"
+#include "formats/input/sheet.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/senders/senders.h"
 #include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
@@ -49,9 +52,24 @@ Result<StaffTask> task_of_preview(const TableFile& file, const input::TableChoic
                    .facts = facts_of_preview(preview, /*with_particulars=*/false)};
 }
 
+std::optional<std::string> day_of_death(input::ListReader& list, input::ListRow& row,
+                                        std::int16_t utc_offset_minutes) {
+  if (row.note) return std::nullopt;
+  const auto day = input::read_day(list.cell(row, input::ListColumn::to), utc_offset_minutes);
+  if (day && *day > 0) return contracts::civil_date_text(static_cast<std::uint32_t>(*day));
+  list.refuse(row, {input::LineCode::other,
+                    "it has no day of death; write one such as 2027-03-02, or name its column with "
+                    "--columns to=LETTER"});
+  return std::nullopt;
+}
+
 Result<void> UploadedList::confirm(const ApiCall& call, input::ListPreview& preview) const {
   TRY(const StaffTask task, task_of_preview(file, choices, preview));
   TRY(preview.fingerprint, call.services.tasks.fingerprint(task));
+  if (is_only_shown && !(choices.columns + choices.rows + choices.sheet).empty()) {
+    // A list of bare numbers has none.
+    if (auto heading = heading_of_sample(file.open, choices)) preview.heading = *std::move(heading);
+  }
   if (is_only_shown || (!preview.needs_accept && !accept)) return ok();
   // The answer is not stored: repeating a list changes nothing, and an interrupted one must go on.
   TRY(call.services.tasks.confirm(call, task, accept,

@@ -1,7 +1,7 @@
 /// A list's preview as the facts that a person confirms.
 #pragma once
 
-#include "formats/input/lists/list_preview.h"
+#include "formats/input/lists/list_reader.h"
 #include "node/runtime/api/api_route.h"
 #include "node/runtime/senders/table_file.h"
 #include "node/runtime/tasks/staff_task.h"
@@ -21,6 +21,10 @@ Result<StaffTask> task_of_preview(const TableFile& file, const input::TableChoic
 /// `with_particulars`: also the values of columns such as 电话.
 std::vector<TaskFact> facts_of_preview(const input::ListPreview& preview, bool with_particulars);
 
+/// The civil date in a row of a list of deaths. Refuses a row that has none.
+std::optional<std::string> day_of_death(input::ListReader& list, input::ListRow& row,
+                                        std::int16_t utc_offset_minutes);
+
 /// A list in a request.
 struct UploadedList {
   TableFile file;
@@ -28,7 +32,7 @@ struct UploadedList {
   std::optional<Hash> accept;
   bool is_only_shown = false;
 
-  /// Sets the fingerprint. Returns: as StaffTasks::confirm(), for an unknown column with content or
+  /// Sets the fingerprint and the heading. Returns: as StaffTasks::confirm(), for an unknown column with content or
   /// another fingerprint.
   Result<void> confirm(const ApiCall& call, input::ListPreview& preview) const;
 };

@@ -16,7 +16,7 @@ function EnterOne({ onEntered }: { onEntered: () => void }) {
   const enter = async (client: Client) => {
     const died_on = typed.isAlive ? ALIVE : typed.day;
     if (!died_on) throw badInput(words.dayMissing);
-    const lines = [{ person: normalized(typed.person), died_on }];
+    const lines = [{ person: { value: normalized(typed.person) }, died_on }];
     carriedOut(await client.post('/v1/deaths', { body: { lines, stops_at_change: true } }));
     setTyped(empty);
     onEntered();
@@ -58,7 +58,7 @@ function Register() {
 }
 
 const send: Task['send'] = async (client, part) => {
-  const lines = part.map(({ person, to = '' }) => ({ person, died_on: to }));
+  const lines = part.map(({ person, died_on = '' }) => ({ person: { value: person }, died_on }));
   const { tasks, ...answer } = await client.post('/v1/deaths', { body: { lines } });
   refreshCounts();
   return { ...answer, asked: tasks.length };

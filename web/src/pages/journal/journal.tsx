@@ -29,7 +29,11 @@ const columnsOf = (sum: (fen: number) => string, id: (whole: string) => string) 
   { title: words.subject, cell: (row: Entry) => row.number || id(row.claim ?? row.stay ?? '') },
   { title: words.debit, cell: (row: Entry) => wordFor(accountWords, row.debit) },
   { title: words.credit, cell: (row: Entry) => wordFor(accountWords, row.credit) },
-  { title: words.amount(currency()), class: 'num strong', cell: (row: Entry) => sum(row.amount_fen) },
+  {
+    title: words.amount(currency()),
+    class: 'num strong',
+    cell: (row: Entry) => (row.amount_fen === undefined ? '–' : sum(row.amount_fen)),
+  },
   { title: words.reference, cell: (row: Entry) => row.reference },
   { title: words.member, cell: (row: Entry) => row.member_name || (row.member ? id(row.member) : words.node) },
   { title: words.remark, cell: (row: Entry) => (row.reverses ? words.reversal : '') },

@@ -69,12 +69,12 @@ function Rows({ rows }: { rows: Row[] }) {
   const tabs = Object.entries({ '': importWords.allLines, ...lineStateWords }).filter(([state]) => of(state).length);
   const optional = [
     { title: words.guardian, cell: (row: Row) => row.guardian },
-    { title: factWords.died_on, cell: (row: Row) => row.to },
+    { title: factWords.died_on, cell: (row: Row) => row.died_on },
     { title: words.paid, class: 'num', cell: (row: Row) => (row.paid_fen === undefined ? '' : amount(row.paid_fen)) },
     {
       title: enrolWords.reason,
       class: 'why',
-      cell: (row: Row) => row.reason && <NodeText of={row.reason} zh={row.reason_zh || causeOf(row.reason)} />,
+      cell: (row: Row) => row.reason && <NodeText of={row.reason} zh={causeOf(row.reason) ?? row.reason_zh} />,
     },
   ];
   return (

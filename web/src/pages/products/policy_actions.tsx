@@ -86,7 +86,6 @@ function reasonsFor({ state, premium_source: source = 'policyholder' }: Policy):
 function endedText(answer: PostAnswer<'/v1/policies/end'>) {
   const { for_officer, unchanged, claims_after_end: claims = [], remaining_policies: others = [] } = answer;
   if (for_officer) return saveForOfficer(for_officer);
-  if (answer.deaths_recorded) return () => words.deathRecorded;
   if (unchanged) return () => words.endedBefore;
   return () =>
     words.ended +

@@ -115,7 +115,7 @@ export function ChangesApproval({ file, changes, parts }: Awaited<ReturnType<typ
   const sign = () =>
     write.run(async (client) => {
       for (const { checked } of parts) {
-        const lines = checked.lines.flatMap(({ person, died_on }) => (died_on ? { person, died_on } : []));
+        const lines = checked.lines.flatMap(({ person, died_on }) => (died_on ? { person: { value: person }, died_on } : []));
         if (lines.length) carriedOut(await client.post('/v1/deaths', { body: { lines, stops_at_change: true } }));
       }
       const signed = parts.map(async ({ part, checked: { lines } }) => ({

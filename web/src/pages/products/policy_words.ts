@@ -65,10 +65,6 @@ export const policyWords = defineWords({
   ended: ['保单已终止。', 'The policy is ended.'],
   aboutAlive: ['撤销后恢复向本人付款，原保单随之恢复。', 'Payouts reach the person again, and the policies come back.'],
   noDeath: ['此人现无身故登记。', 'No death is recorded for this person now.'],
-  deathRecorded: [
-    '已登记身故，保障期间不变。未付赔款暂缓支付，请指定领款人。其他保险公司可能尚未获知，请联系医保局转告。',
-    'The death is recorded, and the cover stays as it was. Unpaid orders wait until you name a payee. Other insurers may not know it: ask the bureau to tell them.',
-  ],
   endedBefore: ['该保单此前已终止，本次未作变更。', 'The policy was ended before. Nothing has changed.'],
   claimsAfterEnd: (claims: string) => [
     `请复查截止日之后的理赔：${claims}。`,

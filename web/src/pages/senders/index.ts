@@ -8,6 +8,6 @@ export const senderPages: Page[] = [
     title: () => words.title,
     component: Senders,
     group: 'checks',
-    roles: ['data_officer', 'attestor'],
+    roles: ['data_officer', 'claims_adjuster', 'attestor'],
   },
 ];

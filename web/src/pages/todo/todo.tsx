@@ -12,7 +12,7 @@ import { OutcomeOfOrder } from '../desk/payment_outcome';
 /** The feed announces only what is on the chain. */
 const RELOAD_MS = 20_000;
 const COUNTED_MAX = 99;
-const OF_STAY = ['order_unknown', 'bill_faults', 'check_bill', 'receipt_missing', 'money_due'];
+const OF_STAY = ['order_unknown', 'bill_faults', 'check_bill', 'receipt_missing', 'money_due', 'export_rejected'];
 
 const isClaim = (id: string) => /^[0-9a-f]+$/.test(id);
 

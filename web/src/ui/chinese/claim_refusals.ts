@@ -8,30 +8,9 @@ export const CLAIM_REFUSALS: Phrase[] = [
     '. At {}, member {} recorded a total payment of {}, less refunds',
     '该笔款项已由 $2 于 $1 登记，患者累计实付 $3。请勿重复收款或退款；如已重复办理，请登记实际累计金额。',
   ],
-  ['This stay was corrected or reversed before', '本次未办理。账单已有新版本，请刷新并核对后再冲红。'],
   [
     'the person revoked a consent to this institution on {}, and this number',
     '本次未办理。本人已于 $1 撤回对该机构的授权，此编号与原授权书或撤回书的编号相同。请核对本授权书是否在撤回之后签署。',
-  ],
-  [
-    'The real patient would then have paid {}, less',
-    '本次未办理。按此登记，实际患者累计实付为 $1。每人的金额为累计交款减累计领款，请核对，或勾选确认。',
-  ],
-  [
-    "This also changes the real patient's part, from {} to {}. Record",
-    '本次未办理。按此登记，实际患者的累计实付也将从 $1 变为 $2。请逐人登记；总额为两人之和，领款应填负数。',
-  ],
-  [
-    'First divide the recorded total of {}: give',
-    '本次未办理。请先说明已登记的 $1 中有多少属于被记错的参保人（可为 0），再登记新的收退款。',
-  ],
-  [
-    'This divides the recorded total of {}, and leaves the real patient {}. If',
-    '本次未办理。按此登记，已登记的 $1 中只有 $2 属于实际患者。确实如此的，请勾选确认；如被记错的参保人是新交款，总额应相应增加。',
-  ],
-  [
-    'The wrongly named person would then have paid {}, more',
-    '本次未办理。按此登记，被记错的参保人累计实付为 $1，高于其应交金额。领款应填负数；确为交款的，请勾选确认。',
   ],
   [
     'the person revoked a consent to this institution on {}, and its form',
@@ -43,10 +22,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ],
   ["this person's death was recorded or taken back after", '本次未办理。此文件生成后，身故登记已有变动。请核实后重新生成文件。'],
   ["this insurer has no record of this person's death", '本公司现无此人的身故登记。各保险公司只能撤销自己的登记。'],
-  [
-    "an insurer has asked to take this person's death back",
-    '本次未办理。医保局审核此文件后，有保险公司申请撤销此人的身故登记。请核实后重新生成文件。',
-  ],
   ['the letter names a debt, which', '通知书涉及应退款项，须经医院确认。医院节点暂无响应，请稍后再试。'],
   [
     'the letter waits, because money at the hospital',
@@ -61,10 +36,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   [
     'the hospital paid back {} more than was due…the patient has paid {} in all',
     '本次未办理。按此金额，医院多退了 $1，患者可能因此欠款。按应退金额退款后，患者累计实付应为 $2。请更正金额，或勾选确认。',
-  ],
-  [
-    'may have died before the discharge, so the payout of {} can fall',
-    '本次未办理。据其他保险公司登记，被保险人可能在出院前已身故，赔款（$1）可能减少。请核对患者身份并向该公司核实；仍要办理的，请勾选确认。',
   ],
   [
     "The receipt of {} is above the bill's open amount of {}. Correct",
@@ -85,9 +56,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['a refund goes with a corrected bill', '只有更正已上报的账单时才能填写退款。请清空退款金额。'],
   ['was reported with another refund', '这一版账单已按另一退款金额上报，保险公司已据此核算。'],
   ['the patient is still at the counter. Send', '患者尚未办完结算。请先上报账单，再登记收款。'],
-  ['a receipt or refund is for one stay', '文件含有多次就诊。登记收款或退款时，请逐次上报。'],
-  ['receipt may be older than the recorded one', '本次未办理。此收款金额可能已过时；如确属正确，请在窗口登记实收金额。'],
-  ['has recorded a lower receipt for this bill', '本次未办理。该账单已登记的收款低于此金额，请核对后确认。'],
 
   // Stays.
   [
@@ -101,7 +69,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['the invoice was reported for another person', '该票据曾上报在另一人名下，现已冲红。请待其保险公司重新核定后再上报。'],
   ['the bill of this stay was erased', '该账单已应患者申请删除，不能再理赔或更正。'],
   ['all invoices of the stay are cancelled', '这次就诊的票据均已作废，且从未上报，无需冲红。较早的文件也不会再上报。'],
-  ['a newer file has cancelled this stay', '更新的文件已撤销这次就诊，不再上报。'],
   [
     'this node cannot compare the two bills',
     '此人已有相同日期的就诊，系统无法比对两份账单。如刚恢复过数据，请先补报丢失的账单；如确为另一次就诊，请联系保险公司。',
@@ -126,10 +93,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   [
     'this reference is already booked on claim {}. For',
     '该流水号已登记在理赔 $1。如同一笔转账分案登记，请在流水号后加序号，如 /2。',
-  ],
-  [
-    'this transfer may be booked already: {}. If',
-    '这笔转账可能已经登记，相似的流水号（理赔号）有：$1。请核对银行对账单，确为另一笔再登记。',
   ],
   ['the sum has changed since you saw it', '尚未登记：合计金额已变动。请刷新后核对本月到账总额。'],
   ['nothing was noted, because the sum is not known', '尚未登记：暂时无法取得合计金额。请稍后重试。'],
@@ -200,10 +163,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['this decision booked no repayment', '该决定不是退款登记，不能冲正。'],
   ['must say why the booking was wrong', '请填写冲正原因，不超过 42 个汉字。'],
   ['cancelled by decision', '已冲正'],
-  [
-    'This refund belongs to whoever repaid',
-    '本次未办理。该款属于向保险公司退款的人，请向保险公司核实；如收退款记录显示其已领取，则应退给患者。请填写累计实付金额。',
-  ],
   ['lowered by decision', '已部分冲正'],
   ['the right amount must be below what is booked', '实际到账金额须低于已登记金额。少登记的，请在流水号后加序号补登。'],
   [

@@ -121,11 +121,6 @@ export const OTHER_REFUSALS: Phrase[] = [
   // The node.
   ['together with proposal {}: ', '与提案 $1 冲突。请待其生效、撤回或被否决后再办理。'],
   ['no institution could vote any more', '此后将没有机构能够表决。'],
-  [
-    'and did not get them again from {}. Try again',
-    '本节点可能丢失了疑似身故提示，且未能向$1取回。请待其节点恢复连接并补齐账单后重试。',
-  ],
-  ['payouts are paused', '赔款支付已暂停，须由理赔员在“赔付”页面恢复。'],
   ['one evaluator is missing', '有一个去标识化计算方不在线，请联系其管理员。'],
   ['new stays and persons wait', '去标识化计算方不足，新的就诊和参保暂不能办理。'],
   ['this node has stopped voting', '本节点已停止投票，请查看日志。'],

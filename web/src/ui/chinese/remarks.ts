@@ -4,7 +4,6 @@ import type { Phrase } from './phrases';
 
 export const REMARKS: Phrase[] = [
   // A reported or settled stay.
-  ['this file may be about stay {}, which is now a bill to check', '该文件可能属于就诊 $1，该就诊已列入待核对的账单。'],
   ['no bureau has confirmed the public settlement', '医保部门未确认本次医保结算。'],
   ['it confirms no settlements', '未开通结算确认。'],
   ['it knows no settlement with this number', '查无此结算单号，请核对。'],
@@ -19,10 +18,6 @@ export const REMARKS: Phrase[] = [
   [
     'the new stay goes to no other region…--region and --form',
     '新的就诊不会自动发往参保地。如患者在异地参保，请其重新签署授权书后再次结算。',
-  ],
-  [
-    'invoices of the earlier bill are missing and now count as reversed: {}. If they are valid…all its invoices',
-    '本次未包含原账单的票据 $1，已按冲红处理。如票据仍有效，请连同全部票据重新上报。',
   ],
   [
     "WARNING: the refund is {} below the fall of the bill…leave --paid'",
@@ -57,21 +52,11 @@ export const REMARKS: Phrase[] = [
     '两份保单的赔付顺位和起保日相同，先后由保单编号决定；顺序不同，赔款合计可能不同。请告知保险公司。',
   ],
   ['no end mark counts all resources', '该 NDJSON 文件缺少结束标记，内容可能不全。请信息科在导出时写入结束标记。'],
-  ['this bill came as NDJSON', '本账单所在的 NDJSON 文件没有与内容相符的结束标记。请核对本次账单是否完整、是否为最新版本。'],
   ['the file seems cut off', '文件可能不完整：资源数少于结束标记所载，或末尾的患者没有就诊记录。请重新导出完整文件。'],
-  [
-    'no trusted timestamp shows that this file is the newest…the right one',
-    '文件中没有可据以判断先后的可靠时间，请核对本次账单是否为最新版本。',
-  ],
-  [
-    "no payment is recorded for this stay…leave --paid'",
-    '本次就诊尚未登记收款。如患者尚未付款，请按显示的已付金额收取，再登记收款。',
-  ],
   [
     "the chain takes no access that is older than 31 days…access lines' shows them",
     '31 天前的调阅无法再上链记到正确的人名下，已计为缺失；可在本院的原始记录中查看。',
   ],
-  ['this stay was reversed, and insurers now decide on it again', '本次就诊此前已冲红，现已恢复，保险公司将重新核定。'],
   ['patient {} is left out: a correction has replaced this number', '患者 $1 的该证件号码此前已被更正，本次未导入。'],
   [
     'some lines came before with another patient…--replace',
@@ -87,7 +72,6 @@ export const REMARKS: Phrase[] = [
     'this node cannot see yet who is insured with {}; if this person is…pseudonym key',
     '暂时无法查询$1的参保情况。如患者已参保，系统取得密钥后会自动报案。',
   ],
-  ['a newer file has this stay; this is its result', '这次就诊已有更新的文件，此处显示其结果。'],
 
   // What a file of discharges has besides its stays.
   ['{} inpatient… encounter…with status {}: not finished', '$1 次住院尚未结束（状态 $2），未读取。'],
@@ -130,14 +114,12 @@ export const REMARKS: Phrase[] = [
   ['it names a character that does not exist', '含有无效字符。'],
   ['it has several audit messages', '一条记录含有多条审计消息。'],
   ['its XML is damaged, or the length before it is not that in bytes', 'XML 已损坏，或其前的长度不是字节数。'],
-  ['it is neither in UTF-8 nor in GB18030', '编码不是 UTF-8 或 GB18030。'],
   ['it has an AuditEvent of FHIR; send those with a request', '这是 FHIR AuditEvent，请通过接口发送。'],
   ['its header announces an AuditMessage, but none follows', '消息头之后缺少 AuditMessage。'],
   ['it is no AuditEvent of FHIR R4', '不是 FHIR R4 的 AuditEvent。'],
   ['its XML is cut off…connection or file', 'XML 不完整：可能超出发送方的长度上限，或连接中断。'],
   ['it has more than 100,000 JSON values', '此条记录的 JSON 值超过 100,000 个。'],
   ['the line is longer than 1 MiB', '此行超过 1 MiB。'],
-  ['the line is neither UTF-8 nor GB18030', '此行的编码不是 UTF-8 或 GB18030。'],
   ['a quotation mark opens here and does not close', '此行的引号没有闭合。'],
   ['a quotation mark is missing in this line', '此行缺少一个引号。'],
   ['it has more cells than the heading; put texts in quotation marks', '此行的列数多于表头。含逗号的文字请加引号。'],

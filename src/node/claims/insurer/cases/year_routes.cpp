@@ -143,6 +143,7 @@ Result<Changes> confirm_holds(const ApiCall& call, const v1::RecomputePolicy::In
   std::string reasons;
   for (const YearHold& one : holds) {
     if (one.is_about_money()) continue;
+    task.facts.push_back({.name = "held_by", .text = std::string(one.name)});
     task.facts.push_back({.name = "held_because", .text = one.fact});
     reasons.append(reasons.empty() ? "" : ", ").append(one.name);
   }
