@@ -43,7 +43,7 @@ def test(make, _):
     network.check(send(net, HOSPITAL, 1, 7500, **visit)["discharges"][0]["repeated"], "the same file changes nothing")
     interim = claim_of(send(net, HOSPITAL, 2, 1000, interim=True))
     wait_paid(net, policy, 40000)
-    network.check(claim_of(send(net, HOSPITAL, 2, 3000)) == interim, "the final bill continues the interim one")
+    network.check(claim_of(send(net, HOSPITAL, 2, 3000, options=("--bill-version", 1))) == interim, "the final bill continues the interim one")
     wait_paid(net, policy, 80000)
 
     sale = {"kind": "pharmacy_sale", "prescription": "CF-1"}

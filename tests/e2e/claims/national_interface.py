@@ -44,7 +44,7 @@ class Stay:
 
     def file(self, content):
         file = self.net.root / "calls.json"
-        file.write_text(json.dumps(self.calls[:content]) if isinstance(content, int) else self.own(content), encoding="gb18030")
+        file.write_text(json.dumps(self.calls[:content]) if isinstance(content, int) else self.own(content), encoding="utf-8")
         return file
 
     def send(self, content, *options, fine=(0,)):
@@ -52,7 +52,7 @@ class Stay:
 
     def check_outdated(self, count):
         faults = self.send(count, fine=(3,))["faults"]
-        check(faults and faults[0]["code"] in ("earlier_version", "invoice_reversed"), f"the first {count} calls: {faults}")
+        check(faults and faults[0]["code"] == "earlier_version", f"the first {count} calls: {faults}")
 
     def receipt_tag(self):
         return "--receipt-tag", self.net.cli(CLERK, "counter", "show", self.number)["receipt_tag"]
@@ -86,7 +86,7 @@ def corrections(net):
     stay.expect(bill_version=4, pays_fen=760_000, due_now_fen=-80_000)
     net.cli(CLERK, "counter", "reverse", stay.number, "--bill-version", 4)
     stay.calls.append(stay.calls[-1] | {"msgid": "list again", "input": {"setlinfo": list_of_settlement | {"bill_no": "0000000556"}}})
-    stay.check_outdated(CORRECTED + 2)
+    check([one["code"] for one in stay.send(CORRECTED + 2, fine=(3,))["faults"]] == ["order_unknown"], "a further call does not undo a clerk's reversal")
 
 
 def newest_file_first(net):
@@ -187,7 +187,7 @@ def digital_invoice(net):
         stay.calls[3]["input"]["data"]["invono"] = number
     first.send(SETTLED)
     first.expect(pays_fen=1_080_000)
-    check(second.send(SETTLED, "--anyway", fine=(3,))["code"] == "invoice_already_reported", "20 digits name one invoice")
+    check(second.send(SETTLED, fine=(3,))["code"] == "invoice_already_reported", "20 digits name one invoice")
     net.cli("hospital-b-registrar", "discharge", elsewhere.file(SETTLED), fine=(0, 3))
     net.equal_roots()
     audit, = net.cli("bureau-auditor", "audit", "invoice", "--number", number)["invoices"]

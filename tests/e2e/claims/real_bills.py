@@ -54,13 +54,13 @@ def wait_without_split(net):
     stay = bundles.stay(20, PERSON, [("surgery", 700.0, "A")])
     claim = bundles.resources(stay, "Claim")[0]
 
-    def report(parts):
+    def report(parts, *options):
         stated = [{"url": part, "valueMoney": {"value": yuan, "currency": "CNY"}} for part, yuan in parts.items()]
         claim["extension"] = [{"url": bundles.PAYMENT_URL, "extension": stated}] if parts else []
-        return net.cli("hospital-a-registrar", "discharge", saved(net, "split", stay))["discharges"][0]
+        return net.cli("hospital-a-registrar", "discharge", saved(net, "split", stay), *options)["discharges"][0]
 
-    for parts, missing, reason in (({}, 70000, "payment_split_missing"), ({"basic-pool": 400}, 30000, "payment_parts_mismatch")):
-        reported = report(parts)
+    for version, (parts, missing, reason) in enumerate((({}, 70000, "payment_split_missing"), ({"basic-pool": 400}, 30000, "payment_parts_mismatch"))):
+        reported = report(parts, "--bill-version", version)
         network.check(reported["problems"] == [f"payment_parts_mismatch {missing}"], f"the answer names the amount: {reported}")
         filed = reported["claims"][0]["claim"]
 
@@ -71,7 +71,7 @@ def wait_without_split(net):
             return [one["code"] for one in decision["reasons"]] == [reason]
 
         network.wait_for(f"it waits for a paper: {reason}", 30, waits)
-    corrected = report({"basic-pool": 400, "aid": 100, "cash": 200})
+    corrected = report({"basic-pool": 400, "aid": 100, "cash": 200}, "--bill-version", 2)
     network.check(corrected["corrected"], f"reported again with it: {corrected}")
     claim = corrected["claims"][0]["claim"]
     network.wait_for("it is paid", 30, lambda: net.cli("insurer-a-adjuster", "claim", "show", claim)["state"] == "closed")
@@ -110,8 +110,8 @@ def test(make, options):
     for person in (PERSON, OTHER):
         insured_stays.insure(net, person, product)
 
-    def report(name, bundle, fine=(0,), **more):
-        return net.cli("hospital-a-registrar", "discharge", saved(net, name, bundle, **more), fine=fine)
+    def report(name, bundle, *options, fine=(0,), **more):
+        return net.cli("hospital-a-registrar", "discharge", saved(net, name, bundle, **more), *options, fine=fine)
 
     stay = bundles.as_of_today(bundles.stay(1, PERSON, [("bed", 120.0, "A"), ("drug", 80.5, "A"), ("drug", -10.5, None)]))
     future = bundles.as_of_today(bundles.stay(2, OTHER, [("bed", 50.0, "A")]))
@@ -130,7 +130,7 @@ def test(make, options):
                      saved(net, "swapped", wrong), fine=None)
     network.check(answer.returncode != 0 and "fhir_no_person" in answer.stdout + answer.stderr, f"swapped digits: {answer}")
     right = bundles.as_of_today(bundles.stay(3, OTHER_BEFORE_1999, [("bed", 50.0, "A")]))
-    answer = report("right", right, encoding="gb18030")["discharges"][0]
+    answer = report("right", right, "--encoding", "GB18030", encoding="gb18030")["discharges"][0]
     network.check(answer["outcome"] == "filed", f"with the person's old number, and saved by a Chinese program: {answer}")
 
     def paid():

@@ -1,6 +1,6 @@
 """Writes wait for a quorum that is not there, more than a node has threads for: questions are answered meanwhile,
 errors say under which request id to ask again, and when the others are back each write has its outcome. A node that has had no
-quorum for some time says so at once. A correction that is open across a restart does not undo a newer file."""
+quorum for some time says so at once. A correction that is open across a restart is reported once."""
 
 import pathlib
 import secrets
@@ -40,30 +40,27 @@ def keep_order_across_restart(net):
     clerk, away = "hospital-a-registrar", ("hospital-b", "insurer-b")
     right, wrong = (network.bundles.stay(1, PERSON, [("surgery", amount, "A")]) for amount in (420.0, 4200.0))
 
-    def report(anyway=1):
-        status, body = net.post(clerk, f"/v1/discharges?anyway={anyway}", right)
+    def report(query=""):
+        status, body = net.post(clerk, "/v1/discharges" + query, right)
         network.check(status in (200, 503), f"{status} {body}")
         return body["discharges"][0] if status == 200 else None
 
-    network.check(report(anyway=0)["outcome"] == "unfiled", "the first bill")
+    network.check(report()["outcome"] == "unfiled", "the first bill")
     net.kill(*away)
-    unanswered = net.begin_post(clerk, "/v1/discharges", wrong)
+    unanswered = net.begin_post(clerk, "/v1/discharges?bill_version=1", wrong)
     time.sleep(2)  # the node has signed it
     net.kill("hospital-a")
     unanswered.communicate()
     net.start("hospital-a")
-    early = net.begin_post(clerk, "/v1/discharges?anyway=1", right)  # a clerk goes back to the first bill
+    early = net.begin_post(clerk, "/v1/discharges", right)  # its sender repeats the first bill
     time.sleep(1)
     net.start(*away)
-    status, body = net.answer_of(early)
-    result = body["discharges"][0] if status == 200 else network.wait_for("the newer file has a result", 90, report, every=1)
-    if result["outcome"] == "rejected":  # the clerk has not seen the bill that it would replace
-        for anyway in (0, 1):
-            network.wait_for("a new confirmation", 90, lambda: report(anyway), every=1)
-    network.wait_for("blocks are made again", 90, every=1,
-                     probe=lambda: net.post("hospital-a-doctor", "/v1/records", record(0, secrets.token_hex(16)))[0] == 200)
-    last = report()
-    network.check(last["repeated"] and not last["corrected"], f"the last file counts: {last}")
+    net.answer_of(early)
+    result = network.wait_for("the first bill has a result", 90, report, every=1)
+    network.check([one["code"] for one in result["faults"]] == ["earlier_version"] and result["bill_version"] == 2, f"it is corrected once: {result}")
+    stopped = report("?bill_version=2")  # a clerk goes back to it
+    last = report(f"?bill_version=2&accept={stopped['fingerprint']}")
+    network.check(last["corrected"] and last["bill_version"] == 3, f"the clerk's choice counts: {last}")
 
 
 def test(make, options):

@@ -79,6 +79,7 @@ TEST_CASE("only further calls order two files of national calls", "[node][inbox]
   cancelled.calls = {"2304 1", "2305 1"};
   again.calls = {"2304 1", "2304 2", "2305 1"};
   CHECK(newest_among({first, cancelled, again}) == 2);
+  CHECK(newest_among({stating("A"), cancelled}) == -1);
   cancelled.calls = {"2305 1"};
   CHECK(newest_among({first, cancelled}) == -1);
 }

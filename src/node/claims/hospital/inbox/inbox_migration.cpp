@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "core/normalized_text.h"
+#include "formats/fhir/text_encoding.h"
 #include "node/claims/hospital/inbox/inbox_store.h"
 #include "node/runtime/store/rejected_stays.h"
 #include "node/runtime/tables/correction_tables.h"
@@ -54,6 +55,15 @@ InboxMessage message_of_queued(std::string_view name) {
   return out;
 }
 
+/// Those releases took GB18030, and UTF-16 without a mark, if nothing declared them.
+std::string as_declared(std::string_view file) {
+  if (fhir::to_utf8(file) || file.size() < 2) return std::string(file);
+  const auto text = fhir::to_utf8(file, file[1] == '\0'   ? "UTF-16LE"
+                                        : file[0] == '\0' ? "UTF-16BE"
+                                                          : "GB18030");
+  return text ? *text : std::string(file);
+}
+
 Result<void> move_queued_files(const Services& services) {
   const std::string path = services.config.data_directory + "/" + kQueueDirectory;
   std::error_code error;
@@ -68,7 +78,7 @@ Result<void> move_queued_files(const Services& services) {
                     errc_name(content.error().code));
       continue;
     }
-    const std::string_view file = as_text(content->view());
+    const std::string file = as_declared(as_text(content->view()));
     InboxMessage message = message_of_queued(name);
     const Salt key = services.keys.keyed_hash("unsent statement", content->view());
     TRY(const auto stated, services.store.get(kQueuedStatements, key));
@@ -107,7 +117,7 @@ Result<void> move_drafts(const Services& services) {
                       .is_estimate = !draft.is_final}};
       Bytes id = encode(message_id(services, *file, message.options));
       std::ranges::copy(old_id.view(), id.begin());  // the draft keeps its id
-      put_message(Hash::from(id), message, *file, changes);
+      put_message(Hash::from(id), message, as_declared(*file), changes);
     }
     changes.erase(kDrafts, key);
     changes.erase(kDraftFiles, old_id);

@@ -69,8 +69,11 @@ bool bills_again(const BillStatement& x, const BillStatement& y) {
 }
 
 bool follows_by_content(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
-  if (!x.calls.empty() && !y.calls.empty())
-    return x.calls.size() > y.calls.size() && std::ranges::includes(x.calls, y.calls);
+  // A list of settlements can give an invoice another number, and replaces nothing by that.
+  if (!x.calls.empty()) {
+    return !y.calls.empty() && x.calls.size() > y.calls.size() &&
+           std::ranges::includes(x.calls, y.calls);
+  }
   return replaces_invoice(x, y) || goes_further(x, y, all) || bills_again(x, y) ||
          std::ranges::count(x.completes, y.bill) > 0;
 }
