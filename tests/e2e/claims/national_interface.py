@@ -114,7 +114,7 @@ def other_receipts(net):
     net.cli(CLERK, "counter", "leave", refunded.number, "--paid", "0.00", *refunded.receipt_tag())
     refunded.expect(refund_unconfirmed=False, due_now_fen=0, kept_fen=1_080_000)  # the patient still has the insurer's money
     refunded.send(CORRECTED)
-    refunded.expect(granted_fen=760_000, kept_fen=320_000, receipt_missing=True)
+    refunded.expect(granted_fen=760_000, kept_fen=320_000, refund_unconfirmed=True)
 
 
 def cancelled_at_counter(net: network.Network) -> None:
@@ -129,7 +129,7 @@ def cancelled_at_counter(net: network.Network) -> None:
 
 
 def interim_bills(net):
-    for count, receipt in ((SETTLED, {"paid_fen": 7_200_000, "receipt_missing": False}), (CORRECTED, {"receipt_missing": True})):
+    for count, receipt in ((SETTLED, {"paid_fen": 7_200_000, "receipt_missing": False}), (CORRECTED, {"refund_unconfirmed": True})):
         stay = Stay(net)
         final = json.dumps(stay.calls[1:SETTLED]).replace('"feedetl_sn": "', '"feedetl_sn": "F')
         final = final.replace("-13 11:00:00", "-17 12:00:00").replace("-14 11:00:00", "-18 12:00:00")
@@ -212,7 +212,7 @@ def token_sender(net):
 
 def check_without_node(net, file, right):
     def run(*arguments):
-        return net.cli(CLERK, *arguments, fine=(0, 1))
+        return net.cli(CLERK, *arguments, *(("--encoding", "GB18030") if "gb18030" in file.name else ()), fine=(0, 1))
 
     read, stay = run("discharge", file, "--dry-run"), right["stays"][0]
     check([one["encounter"] for one in read["skipped"]] == list(right.get("skipped", {})), read["skipped"])
