@@ -231,7 +231,7 @@ std::vector<Bill> random_versions(const std::string& stay, std::mt19937& random)
   const bool has_times = random() % 2 == 0;
   std::vector<Bill> out;
   Bill bill{.stay = stay, .invoice = stay + "00", .day = "2025-11-" + stay};
-  for (unsigned step = 0, count = 1 + random() % 4; step < count; ++step) {
+  for (std::size_t step = 0, count = 1 + random() % 4; step < count; ++step) {
     if (step > 0 && !bill.is_cancelled && random() % 4 == 0) {
       bill.is_cancelled = true;
     } else if (step > 0) {

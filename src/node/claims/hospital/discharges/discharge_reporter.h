@@ -172,7 +172,7 @@ class DischargeReporter {
   struct Inbound {
     InboxMessage message{};
     bool is_stored = false;
-    bool is_withdrawn = false;        ///< it names another version, so it is not kept
+    bool is_withdrawn = false;        ///< its request names another version, so it is not kept
     std::vector<BillFault> passed{};  ///< accepted for the wrong person's stay that it reverses
   };
   struct Source {

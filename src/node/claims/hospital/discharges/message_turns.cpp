@@ -167,7 +167,8 @@ Result<bool> DischargeReporter::take_turn(const fhir::Discharge& discharge,
                                           Open& out) const {
   InboxMessage& message = source.inbound->message;
   auto entered = enter_bill(services_, place, discharge, source.id, message);
-  source.inbound->is_withdrawn = !entered && entered.error().code == Errc::request_conflict;
+  source.inbound->is_withdrawn =
+      source.is_attended && !entered && entered.error().code == Errc::request_conflict;
   TRY(out.entered, std::move(entered));
   const EncounterId stay = out.outcome.encounter = out.entered->stay;
   MessageStay& own = stay_in_message(message, out.prepared.hashes.bill);
@@ -207,7 +208,7 @@ Result<bool> DischargeReporter::take_turn(const fhir::Discharge& discharge,
 /// Writes what came of the bill into the inbox.
 Result<void> DischargeReporter::end_turn(Open& open, const Source& source) const {
   DischargeOutcome& outcome = open.outcome;
-  if (open.error && !is_passing_error(*open.error) && source.request.network && open.is_settled) {
+  if (open.error && !is_passing_error(*open.error) && source.request.network) {
     outcome.outcome = "rejected";
     outcome.code = code_of_error(*open.error);
     outcome.message = open.error->context;
@@ -215,6 +216,12 @@ Result<void> DischargeReporter::end_turn(Open& open, const Source& source) const
   if (source.inbound == nullptr || outcome.outcome.empty()) return ok();
   MessageStay& own = stay_in_message(source.inbound->message, open.bill);
   if (!open.entered) {
+    if (!own.stay.is_zero()) {
+      Changes left;
+      TRY(leave_stay(services_, own, source.id, left));
+      services_.store.commit_later(std::move(left));
+      own.stay = {};
+    }
     own.code = outcome.is_repeated ? kReportedBefore : outcome.code;
     const bool is_erased = outcome.code == contracts::code_name(contracts::Code::record_erased);
     if (!outcome.is_repeated && !is_erased) own.error = outcome.message;

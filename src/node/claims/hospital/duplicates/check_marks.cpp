@@ -46,17 +46,15 @@ std::string patient_as_number(const std::string& person) {
   return "patient " + vault::normalize_person_id(person);
 }
 
-FileMark file_mark(const Services& services, const FileMarks& table,
-                   const contracts::ClaimPayload& bill, std::string_view number, const Salt& fact) {
-  const Salt stay = stay_of_file(services, bill.encounter_number, bill.person.value);
-  return {table, owner_of_marks(services, number), fact,
-          MarkedFile{{}, stay, bill.admitted_day, bill.discharged_day}};
+FileMark file_mark(const Services& services, const FileMarks& table, std::string_view number,
+                   const Salt& fact) {
+  return {table, owner_of_marks(services, number), fact};
 }
 
 FileMark file_mark(const Services& services, const FileMarks& table,
                    const contracts::ClaimPayload& bill, const std::string& text) {
   const std::string& number = bill.encounter_number;
-  return file_mark(services, table, bill, number, name_of(services, number, text));
+  return file_mark(services, table, number, name_of(services, number, text));
 }
 
 Result<void> forget_check_marks(const Services& services, const EncounterId& stay) {

@@ -1,5 +1,5 @@
-/// A mark says that this node has seen a fact, such as the charges of a bill, and holds only its
-/// keyed hash. That still confirms a guess, so each mark has an owner and goes with an erasure.
+/// The marks by which earlier releases knew a fact, such as the charges of a bill. A mark is a
+/// keyed hash. That still confirms a guess, so each has an owner and goes with an erasure.
 #pragma once
 
 #include <string>
@@ -16,13 +16,10 @@ struct CheckMark {
   Table<std::pair<Owner, Salt>, Value> table;
   Owner owner;
   Salt fact;
-  Value value{};
 
   bool is_in(const LocalStore& store) const {
     return store.has(table, {owner, fact}) || store.has(kSuperseded, fact);
   }
-  void add_to(Changes& changes) const { changes.put(table, {owner, fact}, value); }
-  void put_in(const LocalStore& store) const { store.put(table, {owner, fact}, value); }
 };
 using StayMark = CheckMark<EncounterId, Mark>;
 using FileMark = CheckMark<Salt, MarkedFile>;
@@ -31,8 +28,8 @@ using FileMark = CheckMark<Salt, MarkedFile>;
 std::string patient_as_number(const std::string& person);
 
 /// The mark of `fact` under `number`, which is the bill's stay number or its patient_as_number().
-FileMark file_mark(const Services& services, const FileMarks& table,
-                   const contracts::ClaimPayload& bill, std::string_view number, const Salt& fact);
+FileMark file_mark(const Services& services, const FileMarks& table, std::string_view number,
+                   const Salt& fact);
 /// The usual one: name_of() the text under the bill's stay number.
 FileMark file_mark(const Services& services, const FileMarks& table,
                    const contracts::ClaimPayload& bill, const std::string& text);

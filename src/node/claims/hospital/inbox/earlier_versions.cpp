@@ -176,7 +176,7 @@ bool was_seen_cancelled(const Services& services, const contracts::ClaimPayload&
   const std::string person = vault::normalize_person_id(bill.person.value);
   const std::string fact = "seen cancelled\n" + bare;
   return file_mark(services, kCancelledInvoices, bill, fact).is_in(services.store) ||
-         file_mark(services, kCancelledInvoices, bill, patient_as_number(person),
+         file_mark(services, kCancelledInvoices, patient_as_number(person),
                    name_of(services, "", fact + '\n' + person))
              .is_in(services.store);
 }
