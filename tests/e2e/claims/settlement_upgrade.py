@@ -9,7 +9,6 @@ import json
 import sys
 import tempfile
 import time
-from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 from typing import Any, Iterator
@@ -164,14 +163,11 @@ def end_on_its_own_day(rounds: Rounds, person: Person) -> None:
     day = rounds.days.today + timedelta(days=2)
     rounds.days.go_to(day)
     take(rounds, person, bill("report", 6, 90000) | {"from": (day - timedelta(days=1)).isoformat(), "to": day.isoformat()})
-    claim = case_of(person, "possible_death", "remainder")["claim"]
     person.city.wait("the program has granted the later stay", lambda: payer_of(person, "s6", "remainder")["state"] == "agreed")
+    claim = payer_of(person, "s6", "remainder")["claim"]
     orders = (f"{person.node('remainder')}-adjuster", f"/v1/payments?amounts=0&claim={claim}")
-    order, = person.city.wait("the bank order", lambda: person.city.ask(*orders)["payments"])
-    check((order.get("held"), order["attempts"]) == ("possible_death", 0), f"the bank never got the order: {order}")
-    adjuster(person, "claim", "close-case", claim, "--case", "possible_death", "--reason", "has left", policy="remainder")
-    check(not asks_about_death(person, "s6"), "the adjuster has answered")
-    person.city.wait("the order is sent", lambda: person.city.ask(*orders)["payments"][0]["attempts"])
+    person.city.wait("the order is sent", lambda: any(one["attempts"] for one in person.city.ask(*orders)["payments"]))
+    check(not asks_about_death(person, "s6"), "an end of cover is no death")
 
 
 def death_at_first_payer(person: Person) -> None:
@@ -186,7 +182,7 @@ def death_at_first_payer(person: Person) -> None:
     options: tuple[str, str, Json] = (target[0], f"/v1/claims/{claim}/options", {})
     person.city.wait("the options name the doubt", lambda: any(one["code"] == "possible_death" for one in person.city.ask(*options)["doubts"]))
     refused = person.city.net.cli(target[0], "claim", "review", claim, "--reason", "ok", fine=None)
-    check("may have died" in refused.get("message", ""), f"signing needs a confirmation: {refused}")
+    check("may have died" in json.dumps(refused) and "fingerprint" in refused, f"signing needs a confirmation: {refused}")
     review_opens_split(person, "s2")
 
 
@@ -196,12 +192,6 @@ def stay_after_death(rounds: Rounds, person: Person) -> None:
     payer, = person.city.wait("the claim is filed", lambda: person.split("s4")["payers"])
     target = (f"{person.node('remainder')}-adjuster", f"/v1/cases?claim={payer['claim']}")
     person.city.wait("the only payer asks about the death", lambda: any(one["case"] == "possible_death" for one in person.city.ask(*target)["cases"]))
-    step = bill("report", 5, 700, on=rounds.days.today.isoformat())
-    complete_step(step, person.case.policies, {}, True)
-    person.stays["s5"] = replace(person.stays["s4"], number="ZY-LATE")
-    bundle = person.bundle(step)
-    report, = person.city.ask(f"{person.stays.pop('s5').reporter}-registrar", "/v1/discharges", bundle)["discharges"]
-    check(report["outcome"] == "rejected" and "possible_death" in [one["code"] for one in report["faults"]], f"the clerk must confirm: {report}")
 
 
 def publish_with_run_off(city: City) -> None:

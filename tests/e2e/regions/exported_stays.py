@@ -178,7 +178,7 @@ def corrections_in_order(w):
     w.reconnect()
     split = patient.until(patient.show, complete=True, to_hospital_fen=[BY_TOWN_LATER], due_now_fen=-700_000)
     check(w.version_at_home(split) == 4, "each version arrived, also one that equals an earlier one")
-    patient.run("counter", "reverse", patient.stay)
+    patient.run("counter", "reverse", patient.stay, *patient.replacing())
     patient.until(patient.show, complete=True, reversed=True, to_hospital_fen=[0], due_now_fen=BY_TOWN - BILL)
 
 
@@ -218,7 +218,7 @@ def invoice_of_another_hospital(w):
     first.settle_and_leave()
     second.number = first.number
     second.refused("reported with another stay", "counter", "settle", second.file(), *TO_HOME)
-    expect(second.run("counter", "settle", second.file(), *TO_HOME, "--anyway"), office="rejected", due_now_fen=BILL)
+    expect(second.accepted("counter", "settle", second.file(), *TO_HOME), office="rejected", due_now_fen=BILL)
     check("reported with another stay" in second.open_point()["region"]["note"], "the open point has the reason")
     w.away.wait("after one `show`, the node leaves it to the clerk", lambda: w.waiting(B)[second.stay] == "clerk")
 
@@ -359,7 +359,7 @@ def has_death_case(w, payer):
 def first_stay_after_death(w, patient):
     """The two insurers have never had a claim on one stay."""
     patient.day = w.days.today.isoformat()
-    patient.run("counter", "settle", patient.file(), *TO_HOME, "--anyway", "--wait-ms", 20_000)
+    patient.run("counter", "settle", patient.file(), *TO_HOME, "--wait-ms", 20_000)
     payer, = patient.until(patient.show, pays_fen=[None], complete=False)["payers"]
     options = (f"{TOWN}-adjuster", f"/v1/claims/{payer['claim']}/options", {})
     w.home.wait("the claim waits for adjusters", lambda: w.home.claim(TOWN, payer["claim"]).get("state") == "in_review")
@@ -373,18 +373,16 @@ def death_after_the_report(w, patient, ended, last_day):
     check(not has_death_case(w, payer), "nobody has recorded a death yet")
     record_death(w, ended, last_day)
     w.home.wait("the payer gets a case although nobody reads the split", lambda: has_death_case(w, payer))
-    patient.until(patient.show, pays_fen=[BY_TOWN], complete=False)
-    patient.refused("payout_in_doubt", "counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
     record_death(w, payer["policy"], last_day, TOWN)
     w.home.wait("the case ends with the payer's policy", lambda: not has_death_case(w, payer))
     patient.until(patient.show, pays_fen=[0], complete=True)
 
 
 def end_recorded_on_its_day(w, patient):
-    """A death from protocol version 3 looks the same, so the program decides, and a case asks."""
+    """An end of cover is no death."""
     patient.day = w.days.today.isoformat()
-    payer, = expect(patient.settle(), pays_fen=[BY_TOWN])["payers"]
-    w.home.wait("the payer's case", lambda: has_death_case(w, payer))
+    payer, = expect(patient.settle(), pays_fen=[BY_TOWN], complete=True)["payers"]
+    check(not w.home.try_to_ask(f"{TOWN}-adjuster", f"/v1/tasks/possible_death-{payer['claim']}")[0], "the payer has no task")
 
 
 def death_at_first_payer(w, patient, last_day):
@@ -394,8 +392,7 @@ def death_at_first_payer(w, patient, last_day):
     record_death(w, first["policy"], last_day, TOWN)
     w.home.wait("the second payer decides again", lambda: [(one["state"], one["pays_fen"]) for one in patient.show()["payers"]]
                 == [("agreed", 0), ("agreed", second["pays_fen"])])
-    expect(patient.show(), complete=False)
-    patient.refused("payout_in_doubt", "counter", "leave", patient.stay, "--paid", "0.00")
+    w.home.wait("its adjusters check the grant", lambda: w.home.try_to_ask(f"{INDEMNITY}-adjuster", f"/v1/tasks/possible_death-{second['claim']}")[0])
 
 
 def death_at_the_counter(w):
@@ -413,11 +410,9 @@ def death_at_the_counter(w):
     first_stay_after_death(w, sixth)
     patient.day = w.days.today.isoformat()
     record_death(w, expect(patient.settle(), complete=True)["payers"][1]["policy"], last_day)
-    split = patient.until(patient.show, pays_fen=[BY_TOWN, 0], complete=False)
-    check(split["payers"][0]["doubt"] == "may_have_died", f"the other payout is not final: {split}")
-    leave = ("counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
-    patient.refused("payout_in_doubt", *leave)
-    expect(patient.run(*leave, "--anyway"), at_counter=False, complete=False)
+    split = patient.until(patient.show, pays_fen=[BY_TOWN, 0], complete=True)
+    w.home.wait("the other payer checks its grant", lambda: has_death_case(w, split["payers"][0]))
+    expect(patient.leave(BILL - BY_TOWN), at_counter=False)
     record_death(w, ended, last_day)
     w.home.follow(OFFICE, INDEMNITY)
     first_stay_after_death(w, other)

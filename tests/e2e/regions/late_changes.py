@@ -30,7 +30,7 @@ def refund_in_silence(w, *first):
     w.proxy.set("cut", first=list(first))
     expect(patient.settle(), office="waiting")
     patient.leave(BILL)
-    corrected = (patient.file(SMALLER), "--anyway", "--refund", text(REFUND))
+    corrected = (patient.file(SMALLER), *patient.replacing(), "--refund", text(REFUND))
     patient.refused("--confirm-refund", "discharge", *corrected)
     patient.refused("--confirm-refund", "discharge", *corrected[:-1], "0.00")
     patient.run("discharge", *corrected, "--confirm-refund")
@@ -55,11 +55,11 @@ def faults_of_a_later_preview(w):
     first.settle_and_leave()
     second.number = first.number
     second.discharge()
-    expect(second.run("stay", "send", second.stay, *TO_HOME), office="rejected")
+    second.refused("confirmation_needed", "stay", "send", second.stay, *TO_HOME)
     check("invoice_already_reported" in second.open_point()["region"]["note"], "the fault is an open point")
     check(not w.accounts(B), "the hospital has exported no stay")
-    second.run("stay", "send", second.stay, *TO_HOME, "--anyway")
-    check(w.accounts(B), "--anyway exports it")
+    second.accepted("stay", "send", second.stay, *TO_HOME)
+    check(w.accounts(B), "the acceptance exports it")
 
 
 def corrected_days(w):
@@ -76,7 +76,7 @@ def fall_while_insurer_is_silent(w):
     patient, rest = Patient(w, TOWN), BY_TOWN // 2
     expect(patient.settle(), to_hospital_fen=[BY_TOWN])
     w.home.pause(TOWN)
-    patient.run("counter", "settle", patient.file(rest), "--anyway", "--wait-ms", 0)
+    patient.run("counter", "settle", patient.file(rest), *patient.replacing(), "--wait-ms", 0)
     patient.until(patient.show, office="answered", bill_version=2, complete=False, to_hospital_fen=[BY_TOWN], due_now_fen=0)
     w.home.resume(TOWN)
 
@@ -87,7 +87,7 @@ def screen_of(patient, *command):
 
 def reversal_after_payout_by_bank(w):
     patient = Patient(w, TOWN)
-    patient.run("counter", "settle", patient.file(), "--anyway")
+    patient.run("counter", "settle", patient.file())
     patient.run("stay", "send", patient.stay, *TO_HOME)
     patient.until(patient.show, complete=True, at_counter=True, by_bank_fen=[BY_TOWN])
     screen = screen_of(patient, "show", patient.stay)
@@ -109,7 +109,7 @@ def other_person_with_form(w):
     wrong, right = Patient(w, TOWN), Patient(w, TOWN)
     wrong.settle()
     right.number = wrong.number
-    expect(right.settle(), office="answered", to_hospital_fen=[BY_TOWN], due_now_fen=BILL - BY_TOWN)
+    expect(right.accepted("counter", "settle", right.file(), *TO_HOME, "--wait-ms", 20_000), office="answered", to_hospital_fen=[BY_TOWN], due_now_fen=BILL - BY_TOWN)
     expect(wrong.show(), reversed=True, to_hospital_fen=[0])
 
 

@@ -126,7 +126,7 @@ def checks_of_a_message(w):
 
 def repeated_messages(w):
     patient = Patient(w, TOWN)
-    requests = [w.source_record(patient.settle(amount)) for amount in (BILL, BILL + 100, SMALLER)]
+    requests = [w.source_record(patient.run("counter", "settle", patient.file(amount), *TO_HOME, *patient.replacing(), "--wait-ms", 20_000)) for amount in (BILL, BILL + 100, SMALLER)]
     for request in random.Random(1).sample(requests * 2, 6):
         expect(w.post(request)["split"], bill_version=3, total=str(SMALLER))
     expect(w.home.claim(OFFICE, patient.show()["payers"][0]["claim"]), bill_version=3)

@@ -75,6 +75,7 @@ class Patient:
         self.person = made_up_person(9_200_000 + next(NUMBERS))
         self.number = f"ZY-{next(NUMBERS):06}"
         self.stay, self.has_invoice_code, self.details = "", True, {}
+        self.version = 0  # of the reported bill, as the last answer stated it
         for insurer in insurers:
             world.home.enrol(insurer, product or world.products[insurer], [self.person], self.day, "2026-12-31")
             world.home.follow(OFFICE, insurer)
@@ -94,7 +95,24 @@ class Patient:
     def run(self, *command, fine=(0,)):
         answer = self.world.clerk(self.hospital, *command, fine=fine)
         self.stay = answer.get("stay", self.stay)
+        self.version = answer.get("discharges", [answer])[0].get("bill_version") or self.version
         return answer
+
+    def accepted(self, *command):
+        """The clerk accepts the order of the versions, and then the bill's faults."""
+        accept = ()
+        for _ in range(2):
+            answer = self.run(*command, *accept, fine=(0, 3))
+            row = answer.get("discharges", [answer])[0]
+            if not row.get("fingerprint"):
+                check("message" not in answer and row.get("outcome") != "rejected", f"{command[:2]}: {answer}")
+                return answer
+            accept = ("--accept", row["fingerprint"])
+        return self.run(*command, *accept)
+
+    def replacing(self):
+        """The option with which a correction names the reported bill."""
+        return ("--bill-version", self.version) if self.version else ()
 
     def refused(self, words, *command):
         answer = self.run(*command, fine=(1, 2, 3, 4))
@@ -104,7 +122,7 @@ class Patient:
         return self.run("counter", "settle", self.file(*amounts), *TO_HOME, "--wait-ms", wait_ms)
 
     def discharge(self, *amounts):
-        self.run("discharge", self.file(*amounts), "--anyway")
+        self.accepted("discharge", self.file(*amounts), *self.replacing())
         if not self.stay:
             self.run("counter", "show", self.number)
 

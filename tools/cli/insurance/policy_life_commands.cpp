@@ -318,12 +318,6 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   Leavers named;
   named.by_last_day[""] = {.lines = {v1::NamedPolicy{.policy = options.policy}}, .places = {1}};
   TRY(json out, send_named<v1::EndPolicies>(context, in, named, options.output));
-  // Only the officer restores cover, and no file results for a death that only the node noted.
-  if (options.reason == "alive" && out["refused"].empty() && !out.contains("file")) {
-    fmt::print(stderr,
-               "note: cover that a death has ended stays ended. Enrol the missing days with "
-               "'policy enrol-past', and carry the year's sums over with 'policy set-balances'\n");
-  }
   if (out["refused"].empty()) return out;
   return fail(Errc::rejected, text_at(out["refused"][0], "reason"));
 }

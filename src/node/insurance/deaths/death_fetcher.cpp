@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "contracts/policies/life.h"
 #include "crypto/sealed_box.h"
+#include "node/insurance/deaths/old_deaths.h"
 #include "node/persons/consents/consent_request.h"
 
 namespace baolian::node {
@@ -121,6 +122,7 @@ Result<Next> DeathFetcher::fetch_all() {
   const std::vector<InstitutionId> bureaus = bureaus_with_register(services_);
   if (!bureaus.empty() && !ports_.has_caught_up()) return Next::within(kFetchCatchUpMs);
   if (asked_ == 0) {
+    TRY(convert_old_deaths(services_, /*is_state_current=*/true));
     services_.peers.wait_connected(
         [&](const std::set<InstitutionId>& connected) {
           return std::ranges::all_of(bureaus, [&](const InstitutionId& id) {

@@ -67,11 +67,13 @@ Result<void> drop_death_rows(const LocalStore& store, const Table<Key, Value>& t
 }
 
 /// A row that cannot be read stays a death: the payee must not count as alive.
-void convert_death_note(const Services& services, const Salt& key, Changes& changes) {
+void convert_death_note(const Services& services, bool is_state_current, const Salt& key,
+                        Changes& changes) {
   const auto row = services.store.get(kReportedDeaths, key);
   const PolicyId id = row && *row ? **row : PolicyId{};
   const auto policy = contracts::find_policy(services.state(), id);
   if (!id.is_zero() && !policy) return;
+  if (policy && policy->life.ended_at == TimeMs{} && !is_state_current) return;
   changes.erase(kReportedDeaths, key);
   DeathEntry note{.died_on = kDayNotStated};
   if (policy) {
@@ -130,10 +132,11 @@ void convert_death_case(const Services& services, const ClaimId& id, Changes& ch
 
 }  // namespace
 
-Result<void> convert_old_deaths(const Services& services) {
+Result<void> convert_old_deaths(const Services& services, bool is_state_current) {
   const LocalStore& store = services.store;
   const auto with = [&](auto convert) { return std::bind_front(convert, std::cref(services)); };
-  TRY(convert_death_rows(store, kReportedDeaths, with(convert_death_note)));
+  TRY(convert_death_rows(store, kReportedDeaths,
+                         std::bind_front(with(convert_death_note), is_state_current)));
   TRY(convert_death_rows(store, kDeathWarnings, with(convert_death_warning)));
   TRY(convert_death_rows(store, kPayoutCases, with(convert_death_case)));
   TRY(drop_death_rows(store, kUnconfirmedWarnings));

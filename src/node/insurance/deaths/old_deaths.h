@@ -5,9 +5,11 @@
 
 namespace baolian::node {
 
-/// For each start, after move_closed_cases(). A death that is not on the chain becomes a note,
-/// which the insurer reports to the bureau. An unanswered warning or an open case stays a task. A
-/// row waits while the chain lacks its policy or claim. Returns: as LocalStore::keys().
-Result<void> convert_old_deaths(const Services& services);
+/// A death that is not on the chain becomes a note, which the insurer reports to the bureau. An
+/// unanswered warning or an open case stays a task.
+///
+/// It runs before the node serves, after move_closed_cases(). After a kill the state can be older
+/// than the rows then, so it runs again with `is_state_current`. Returns: as LocalStore::keys().
+Result<void> convert_old_deaths(const Services& services, bool is_state_current);
 
 }  // namespace baolian::node

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "node/claims/common/judged_days.h"
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
@@ -46,13 +47,7 @@ Result<bool> is_grant_checked(const Services& services, const ClaimId& id, const
 
 Result<std::uint64_t> owed_to_insured(const Services& services, const ClaimId& id,
                                       const contracts::ClaimState& claim) {
-  std::uint64_t unpaid = 0;
-  for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
-    const auto decided = contracts::find_decision(services.state(), id, number);
-    if (!decided || decided->paid_at != TimeMs{}) continue;
-    if (const auto amounts = services.openings.amounts(services.state(), id, number))
-      unpaid += amounts->by_bank();
-  }
+  TRY(const std::uint64_t unpaid, unpaid_amount(services, id));
   if (unpaid == 0) return unpaid;
   const Result<std::string> insured = ClaimantIndex(services.store).get(id);
   if (!insured && insured.error().code == Errc::not_found) return unpaid;
