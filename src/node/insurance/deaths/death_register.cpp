@@ -13,8 +13,6 @@
 namespace baolian::node {
 namespace {
 
-using enum DeathList;
-
 constexpr std::string_view kEnterReport = "enter";
 
 bool keeps_register(const Services& services) {
@@ -40,7 +38,7 @@ Subjects subjects_at_insurers(const Person& person) {
 /// Asks the evaluators about the persons that the register lacks.
 Result<void> link_new_persons(const Services& services, std::vector<DeathEntry>& entries) {
   const auto is_new = [&](const DeathEntry& one) {
-    return !services.store.has(kDeaths, {registered, death_key(services, one.person)});
+    return !services.store.has(kDeaths, {DeathList::registered, death_key(services, one.person)});
   };
   std::vector<std::string> numbers;
   for (const DeathEntry& one : entries) {
@@ -67,15 +65,15 @@ void put_entry(const Services& services, DeathEntry entry, const std::optional<D
     entry.subjects_for = before->subjects_for;
   }
   const Salt key = death_key(services, entry.person);
-  changes.put(kDeaths, {registered, key}, entry);
-  changes.erase(kDeaths, {reported, key});
+  changes.put(kDeaths, {DeathList::registered, key}, entry);
+  changes.erase(kDeaths, {DeathList::reported, key});
 }
 
 Result<std::optional<StaffTask>> find_report_task(const Services& services, const Hash& subject) {
   const Salt key = Salt::from(subject.view());
-  TRY(const auto report, services.store.get(kDeaths, {reported, key}));
+  TRY(const auto report, services.store.get(kDeaths, {DeathList::reported, key}));
   if (!report) return std::optional<StaffTask>();
-  TRY(const auto entry, services.store.get(kDeaths, {registered, key}));
+  TRY(const auto entry, services.store.get(kDeaths, {DeathList::registered, key}));
   const auto policy =
       report->policy ? contracts::find_policy(services.state(), *report->policy) : std::nullopt;
   const std::string source =
@@ -93,10 +91,10 @@ Result<std::optional<StaffTask>> find_report_task(const Services& services, cons
 Result<Changes> answer_report(const Services& services, const StaffTask& task,
                               const TaskAnswer& answer) {
   const Salt key = Salt::from(task.subject.view());
-  TRY(auto report, services.store.get(kDeaths, {reported, key}));
-  TRY(const auto entry, services.store.get(kDeaths, {registered, key}));
+  TRY(auto report, services.store.get(kDeaths, {DeathList::reported, key}));
+  TRY(const auto entry, services.store.get(kDeaths, {DeathList::registered, key}));
   Changes out;
-  out.erase(kDeaths, {reported, key});
+  out.erase(kDeaths, {DeathList::reported, key});
   if (!report || (entry && answer.choice != kEnterReport)) return out;
   if (answer.choice != kEnterReport) report->died_on = kNoDeath;
   report->member = answer.member;
@@ -141,12 +139,12 @@ Result<v1::EnterDeaths::Out> DeathRegister::enter(const ApiCall& call,
   const MutexLock lock(mutex_);
   for (DeathEntry& entry : entries) {
     const Salt key = death_key(services_, entry.person);
-    TRY(const auto before, services_.store.get(kDeaths, {registered, key}));
+    TRY(const auto before, services_.store.get(kDeaths, {DeathList::registered, key}));
     entry.member = call.member.member.id;
     if (before && before->died_on == entry.died_on) {
       ++out.unchanged;
     } else if (before && !stops_at_change) {
-      changes.put(kDeaths, {reported, key}, entry);
+      changes.put(kDeaths, {DeathList::reported, key}, entry);
       out.tasks.push_back(
           task_id({.kind = std::string(kReportedDeath), .subject = as_subject(key)}));
     } else {
@@ -177,7 +175,8 @@ Served<DeathsAnswer> DeathRegister::give(const InstitutionId& insurer,
                                          const DeathsQuestion& question) const {
   if (!keeps_register(services_)) return {};
   if (services_.chain.height() < question.height) return question.height;
-  const auto rows = deaths_in(services_.store, registered, question.after, kDeathsOfMessage);
+  const auto rows =
+      deaths_in(services_.store, DeathList::registered, question.after, kDeathsOfMessage);
   if (!rows) return {};
   DeathsPage page;
   for (const auto& [key, entry] : *rows) {
@@ -215,17 +214,17 @@ Result<void> DeathRegister::keep_reports(const InstitutionId& insurer,
     const PolicyId& policy = reports.shown.policies[i].policy;
     if (!persons.contains(policy)) continue;
     const Salt key = death_key(services_, persons.at(policy));
-    if (services_.store.has(kDeaths, {registered, key})) continue;
+    if (services_.store.has(kDeaths, {DeathList::registered, key})) continue;
     DeathEntry entry{.person = persons.at(policy), .died_on = reports.days[i], .policy = policy};
     const auto record = contracts::find_death(services_.state(), policy);
     if (record && record->died_on != kNoDeath) {
       entry.died_on = record->died_on;
       entry.entered_at = record->recorded_at;
-      changes.put(kDeaths, {registered, key}, entry);
-      changes.erase(kDeaths, {reported, key});
+      changes.put(kDeaths, {DeathList::registered, key}, entry);
+      changes.erase(kDeaths, {DeathList::reported, key});
       entered.push_back(key);
     } else if (entry.died_on != kNoDeath && entry.died_on <= api::civil_today(services_)) {
-      changes.put(kDeaths, {reported, key}, entry);
+      changes.put(kDeaths, {DeathList::reported, key}, entry);
     }
   }
   if (changes.size() > 0) services_.store.commit(std::move(changes));
@@ -237,7 +236,7 @@ TaskKind DeathRegister::task_kind() {
   const auto subjects = [this](const std::optional<Hash>& after,
                                std::size_t limit) -> Result<std::vector<Hash>> {
     const auto from = after ? std::optional(Salt::from(after->view())) : std::nullopt;
-    TRY(const auto rows, deaths_in(services_.store, reported, from, limit));
+    TRY(const auto rows, deaths_in(services_.store, DeathList::reported, from, limit));
     std::vector<Hash> out;
     out.reserve(rows.size());
     for (const DeathRow& row : rows) out.push_back(as_subject(row.key.second));
@@ -272,7 +271,7 @@ void DeathRegister::signal_insurers() const {
 }
 
 Result<KeyPage<Salt>> DeathRegister::scan(const std::optional<Salt>& after) const {
-  TRY(const auto rows, deaths_in(services_.store, registered, after, kDeathsOfMessage));
+  TRY(const auto rows, deaths_in(services_.store, DeathList::registered, after, kDeathsOfMessage));
   KeyPage<Salt> out;
   if (rows.empty()) return out;
   const Hash linked_for = present_insurers_and_keys(services_);
@@ -284,7 +283,7 @@ Result<KeyPage<Salt>> DeathRegister::scan(const std::optional<Salt>& after) cons
 }
 
 Result<Next> DeathRegister::link(const Salt& key) {
-  TRY(auto entry, services_.store.get(kDeaths, {registered, key}));
+  TRY(auto entry, services_.store.get(kDeaths, {DeathList::registered, key}));
   if (!entry) return Next::done();
   if (const Hash linked_for = present_insurers_and_keys(services_);
       entry->subjects_for != linked_for) {
@@ -292,11 +291,11 @@ Result<Next> DeathRegister::link(const Salt& key) {
     const Result<Person> person = services_.pseudonyms.find_for({}, entry->person, {});
     if (!person) return Next::retry(person.error().context);
     const MutexLock lock(mutex_);
-    TRY(entry, services_.store.get(kDeaths, {registered, key}));
+    TRY(entry, services_.store.get(kDeaths, {DeathList::registered, key}));
     if (!entry) return Next::done();
     entry->subjects = subjects_at_insurers(*person);
     entry->subjects_for = linked_for;
-    services_.store.put(kDeaths, {registered, key}, *entry);
+    services_.store.put(kDeaths, {DeathList::registered, key}, *entry);
   }
   signal_insurers();
   return Next::done();
