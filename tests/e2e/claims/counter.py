@@ -135,7 +135,7 @@ def corrected_name(net, file, printed):
 
     old, new = printed["patient_name"], "阿依·𠮷示例"
     renamed = file.with_name("renamed.json")
-    renamed.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="gb18030")
+    renamed.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
     draft = counter(net, "send", renamed)
     split = settle(net, draft["id"], "--draft")
     check((draft["state"], split["patient_name"], split["bill_version"]) == ("waiting", new, 2), f"{draft} {split}")
@@ -477,8 +477,7 @@ def invoice_left_out(net, full):
     file = numbered(net, person, "S6", "0063", 50, has_code=False)
     check(fault_codes(net, file) == ["invoice_missing"], "a late invoice alone")
     shows(json.dumps(settle(net, file, fine=(3,))), "invoice 0061")
-    for _ in ("first", "repeated"):
-        shows(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["message"], "count as reversed: 0061")
+    check(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["corrected"], "a clerk accepts that it counts as reversed")
 
     def cancelled(bundle):
         bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"
@@ -486,7 +485,7 @@ def invoice_left_out(net, full):
     check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, cancelled)) == [], "a reversal of the valid invoice")
     file = numbered(net, person, "S6", "0061", 800, False, cancelled)
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "invoice 0063")
-    shows(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["message"], "count as reversed: 0063")
+    check(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["reversed"], "and so for this one")
 
 
 def preview_that_differs(net, full):

@@ -120,7 +120,7 @@ def wrong_person(net):
     (net.root / "modes" / stay.person).unlink()
     stay.adjuster("payment", "send")
     wait_for("the warning", 30, lambda: "payment orders are held: 1" in str(net.status(stay.insurer)["warnings"]))
-    stay.expect(kept_fen=2_680_000, untransferred_fen=2_680_000, complete=False)  # no receipt says whose money the hospital has
+    stay.expect(kept_fen=2_680_000, untransferred_fen=2_680_000, receipt_missing=True)
     shown = screen(net, "counter", "show", stay.id)
     check("26,800.00 of that transfer is not due" in shown and "no longer due" not in shown, f"the person has received nothing: {shown}")
     check("payment outcome" in stay.adjuster("claim", "lower-payment", stay.claim, fine=(1, 2))["message"], "it may have been paid")
@@ -191,7 +191,7 @@ def order_without_cover(net):
     net.cli("insurer-a-registrar", "policy", "send", file)
     stay.order(held="money_kept")
     wait_for("the year's case", 60, lambda: stay.claim in [one.get("claim") for one in stay.adjuster("claim", "cases")["cases"]], 0.2)
-    close = ("claim", "close-case", stay.claim, "--reason", "身故在入院之前")
+    close = ("claim", "close-case", stay.claim, "--case", "overpayment", "--reason", "身故在入院之前")
     refusal = stay.adjuster(*close, fine=(1,))["message"]
     check("--pay-in-full" in refusal, f"closing the case would release the money: {refusal}")
     stay.adjuster(*close, "--pay-in-full")

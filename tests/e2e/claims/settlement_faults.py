@@ -282,7 +282,7 @@ def repeats_of_right_person(scene: Scene) -> None:
     scene.city.pause(TOWN)
     for _ in ("reversed", "repeated"):
         why = refusal(right, right.bundle(BILL))
-        check("send this bill again then" in why, f"the invoice is not free yet: {why}")
+        check("this node then reports the bill" in why, f"the invoice is not free yet: {why}")
     scene.city.resume(TOWN)
     wrong.wait()
     check(refusal(right, right.bundle(BILL)) == "it was reported", "the invoice is free")
@@ -303,7 +303,7 @@ def outage(scene: Scene) -> None:
     reversal = (CLERK, f"/v1/stays/{reissued.stay}/reverse", {"request_id": "5a" * 16})
     check("quorum" in (city.try_to_ask(*reversal)[1] or ""), "a reversal is not kept")
     city.net.start("hospital-a", "hospital-b")
-    city.wait("the bill waits for its invoice", lambda: "a kept discharge waits" in city.net.tail(HOSPITAL))
+    city.wait("the bill waits for its invoice", lambda: (city.try_to_ask(CLERK, f"/v1/stays/{wrong.stay}")[0] or {}).get("reversed"))
     city.resume(TOWN)
     city.wait("the right person's claim", lambda: any(one["policy"] == right.policies[TOWN] for one in city.ask(f"{TOWN}-adjuster", "/v1/claims")["claims"]))
     reissued.settle(SMALLER)

@@ -26,6 +26,7 @@ from support.settlement_files import Json, fen, fixed_products
 PROGRAMS = ["baoliand", "baolian", "baolian-load"]
 DAY_S = 86_400
 ANSWER_MS = 70_000
+STOPS = ("confirmation_needed", "bill_has_faults", "receipt_above_bill", "refund_differs")
 CONSENT_TERMS = {"purposes": ["HPAYMT"], "classes": ["bill"]}
 
 
@@ -157,6 +158,7 @@ class City:
                 rows = answer.get("discharges", [{}])
                 fingerprint = rows[0].get("fingerprint") if len(rows) == 1 else None
             else:
+                check(any(code in error for code in STOPS), f"{target.split('?')[0]} at {profile}: {error}")
                 status, answer = self.net.post(profile, asked, sent)  # only this answer has the fingerprint
                 fingerprint = answer.get("fingerprint")
                 check(fingerprint or status == 200, f"{target.split('?')[0]} at {profile}: {error}")
