@@ -446,6 +446,7 @@ Result<void> InstitutionParts::State::open_claims() {
 void InstitutionParts::State::add_recovery_parts() {
   recovering.add(recovery->recovery_part(work));
   recovering.add(erasures->recovery_part());
+  recovering.add(death_fetcher.recovery_part());
   recovering.add(money_tasks->recovery_part());
   recovering.add(bills_to_recover(services, *reported, [this] { discharges->wake(); }));
   recovering.add({.wake = [this] {

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import re
 import sys
 from pathlib import Path
 
@@ -39,15 +40,19 @@ def test(make, _options):
     net.enrol([WRONG], product=net.publish(bundles.product("full-indemnity")))
     consent = net.cli(CLERK, "consent", "list", "--person", WRONG)["consents"][0]["consent"]
     check(net.post("hospital-b-doctor", f"/v1/consents/{consent}/revoke", {"form": "F-1"})[0] == 403, "a doctor's word ends no insurer's consent")
-    first = net.cli(CLERK, "counter", "settle", bill_file(net, WRONG, 4000.0), "--anyway", "--wait-ms", 30000)
+    first = net.cli(CLERK, "counter", "settle", bill_file(net, WRONG, 4000.0), network.ACCEPT, "--wait-ms", 30000)
     claim = first["payers"][0]["claim"]
     records = net.cli("hospital-a-doctor", "record", "find", "--person", WRONG)["records"]
     net.cli("hospital-a-doctor", "record", "read", next(one["record"] for one in records if one["class"] == "document"))
     net.equal_roots()
     net.cli(AUDITOR, "audit", "claim", claim)
-    screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "settle", bill_file(net, RIGHT, 4000.0), "--anyway").stdout
+    settle = (net.programs.cli, "--profile", net.profile(CLERK), "counter", "settle", bill_file(net, RIGHT, 4000.0))
+    done = net.run(*settle, fine=(3,))
+    while asked := re.search(r"--accept (\w{64})", done.stderr):
+        done = net.run(*settle, "--accept", asked[1], fine=(0, 3))
+    screen = done.stdout
     check("for another person" in screen and "do not collect twice" in screen, f"the clerk is told of the first stay: {screen}")
-    second = net.cli(CLERK, "counter", "settle", bill_file(net, RIGHT, 4000.0), "--anyway")
+    second = net.cli(CLERK, "counter", "settle", bill_file(net, RIGHT, 4000.0), network.ACCEPT)
     wait_for("the reversal is decided", 60, lambda: net.cli(CLERK, "counter", "show", first["stay"], fine=None).get("complete"))
     net.equal_roots()
     letter = net.cli("bureau-officer", "letter", "deliver", claim, "--language", "en")["letter"]
@@ -55,7 +60,7 @@ def test(make, _options):
     check_lists(net)
 
     check(net.cli(CLERK, "counter", "show", second["stay"])["complete"], "the clerk sees a final split")
-    net.cli(CLERK, "discharge", bill_file(net, RIGHT, 3000.0), "--anyway")
+    net.cli(CLERK, "discharge", bill_file(net, RIGHT, 3000.0), network.ACCEPT)
     files = net.profile("hospital-a-cashier").with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
@@ -65,7 +70,7 @@ def test(make, _options):
     check(left.get("receipt_missing"), f"no amount is recorded that the clerk has not seen: {left}")
 
     net.cli(CLERK, "counter", "leave", second["stay"], "--paid=3000.00")
-    net.cli(CLERK, "discharge", bill_file(net, "999999198001010070", 3000.0), "--anyway")
+    net.cli(CLERK, "discharge", bill_file(net, "999999198001010070", 3000.0), network.ACCEPT)
     third, = (one for one in net.cli(CLERK, "counter", "show")["stays"] if not one["reversed"])
     check(third["receipt_missing"], f"no receipt is assumed for a patient who has paid under another number: {third}")
 

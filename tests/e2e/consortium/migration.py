@@ -11,25 +11,28 @@ from support import evaluators, network, stored_networks
 from support.network import bundles, check, wait_for
 
 CLERK, INSURERS = "hospital-a-registrar", ("insurer-a", "insurer-b")
-PERSON = "999999199005050058"  # the stored network has insured the persons of the examples
-PAID, OWED, AT_COUNTER, DRAFT, QUEUED = range(7101, 7106)
+OVERPAID, PAID, OWED, AT_COUNTER, DRAFT, QUEUED = NUMBERS = range(7100, 7106)
+
+
+def person(number):
+    return f"99999919700101{number}"
 
 
 def bill(net, number, amount=15_000):
     file = net.root / "bill.json"
-    file.write_text(json.dumps(bundles.stay(number, PERSON, [("surgery", amount + number, "A")])), encoding="utf-8")
+    file.write_text(json.dumps(bundles.stay(number, person(number), [("surgery", amount + number, "A")])), encoding="utf-8")
     return file
 
 
 def leave_work(net):
     """Returns the stays that have been at the counter."""
-    stays = [net.cli(CLERK, "counter", "settle", bill(net, number), "--wait-ms", 60_000) for number in (PAID, OWED, AT_COUNTER)]
+    stays = [net.cli(CLERK, "counter", "settle", bill(net, number), "--wait-ms", 30_000) for number in (PAID, OWED, AT_COUNTER)]
     net.cli(CLERK, "counter", "leave", stays[0]["stay"], "--paid", f"{stays[0]['due_now_fen'] / 100:.2f}")
     net.cli(CLERK, "counter", "leave", stays[1]["stay"], "--paid", "12.34", "--anyway")
     net.cli(CLERK, "counter", "send", bill(net, DRAFT))
-    net.cli(CLERK, "discharge", bill(net, 7100))
+    net.cli(CLERK, "discharge", bill(net, OVERPAID))
     wait_for("the bank has paid", 90, lambda: all(one["state"] == "posted" for name in INSURERS for one in payments(net, name)))
-    net.cli(CLERK, "counter", "settle", bill(net, 7100, 9_000), "--refund", 0, "--confirm-refund", "--anyway", "--wait-ms", 60_000)
+    net.cli(CLERK, "counter", "settle", bill(net, OVERPAID, 9_000), "--refund", 0, "--confirm-refund", "--anyway", "--wait-ms", 30_000)
     wait_for("an overpayment is a case", 60, lambda: any(cases(net, name) for name in INSURERS))
     net.idle_roots()
     return [one["stay"] for one in stays]
@@ -71,7 +74,7 @@ def test(make, options):
     todays_cli, options.cli = options.cli, net.root / "baolian"
     net.own_programs = dict.fromkeys(network.NODES, net.root / "baoliand")
     stored_networks.start(net)
-    net.enrol([PERSON], "insurer-a", net.publish(bundles.product("full-indemnity") | {"payer_rank": 30}, "insurer-a"))
+    net.enrol([person(one) for one in NUMBERS], "insurer-a", net.publish(bundles.product("full-indemnity") | {"payer_rank": 30}, "insurer-a"))
     stays = leave_work(net)
     before = work(net, stays)
     check(before["drafts"] and before["receipts"][1][1] == 1234, f"the old program has the work: {before}")

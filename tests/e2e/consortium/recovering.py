@@ -83,9 +83,9 @@ def queued_bill(hospital):
 def lost_refund(hospital):
     """The backup has a patient who is owed 600.00, and got them afterwards."""
     net = hospital.net
-    settled = hospital.send("counter settle", stay(2, REFUNDED, 14_000.0), "--wait-ms", 60_000)
+    settled = hospital.send("counter settle", stay(2, REFUNDED, 14_000.0), "--wait-ms", 30_000)
     net.cli(CLERK, "counter", "leave", settled["stay"], "--paid", "4000.00")
-    corrected = hospital.send("counter settle", stay(2, REFUNDED, 13_400.0), "--bill-version", 1, "--wait-ms", 60_000)
+    corrected = hospital.send("counter settle", stay(2, REFUNDED, 13_400.0), "--bill-version", 1, "--wait-ms", 30_000)
     check(corrected["due_now_fen"] == -60_000, f"a refund is due: {corrected}")
     backup = hospital.back_up()
     net.cli(CLERK, "counter", "leave", settled["stay"], "--paid", "3400.00")
@@ -94,10 +94,10 @@ def lost_refund(hospital):
     check(hospital.split(settled["stay"])["due_now_fen"] == 0, "no refund is offered")
 
     new = stay(3, NEW, 700.0)
-    now = datetime.datetime.now(bundles.ZONE) + datetime.timedelta(seconds=1)
+    now = datetime.datetime.now(bundles.ZONE)
     for resource, period in (("Encounter", "period"), ("Claim", "billablePeriod")):
-        bundles.resources(new, resource)[0][period]["end"] = now.isoformat(timespec="seconds")
-    check(hospital.send("counter settle", new, "--wait-ms", 60_000)["payers"][0]["pays_fen"] == 70_000, "a new stay settles")
+        bundles.resources(new, resource)[0][period]["end"] = now.isoformat(timespec="milliseconds")
+    check(hospital.send("counter settle", new, "--wait-ms", 30_000)["payers"][0]["pays_fen"] == 70_000, "a new stay settles")
 
     net.cli(CLERK, "counter", "leave", settled["stay"], "--paid", "3400.00")
     net.resume(HOSPITAL)

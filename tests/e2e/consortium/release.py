@@ -183,7 +183,7 @@ def refuse_paid_invoice(net):
         bundle = bundles.stay(810 + serial, NEWCOMER, [("surgery", 300.0 + serial, "A")])
         bundles.resources(bundle, "Claim")[0]["identifier"][1]["value"] = spelling
         file.write_text(json.dumps(bundle), encoding="utf-8")
-        report, = net.cli(CLERK, "discharge", file, "--anyway", fine=(3,))["discharges"]
+        report, = net.cli(CLERK, "discharge", file, network.ACCEPT, fine=(3,))["discharges"]
         check(report["code"] == "invoice_already_reported", f"invoice '{spelling}' is paid already: {report}")
 
 

@@ -1,6 +1,7 @@
 """Two nodes of release 0.4 and three of today settle claims together, and the other way round. Then the network upgrades node by
 node. Each command line works with both kinds of node. The network and the programs are in the shared test data."""
 
+import datetime
 import json
 import pathlib
 import sys
@@ -19,8 +20,8 @@ PERSONS = {"hospital-a": "999999199005050058", "hospital-b": "999999197003030038
 class Client:
     """One of the two command lines."""
 
-    def __init__(self, net, program):
-        self.net, self.program = net, program
+    def __init__(self, net, program, clock):
+        self.net, self.program, self.clock = net, program, clock
 
     def __call__(self, profile, *arguments):
         self.net.equal_roots()
@@ -30,7 +31,10 @@ class Client:
         """The first call for a hospital reports its stay, a later one corrects it. Returns the split."""
         file = self.net.root / "bill.json"
         number = 7000 + list(PERSONS).index(hospital)
-        file.write_text(json.dumps(bundles.stay(number, PERSONS[hospital], [("surgery", amount, "A")])), encoding="utf-8")
+        bundle = bundles.stay(number, PERSONS[hospital], [("surgery", amount, "A")])
+        updated = datetime.datetime.now(bundles.ZONE) + datetime.timedelta(seconds=self.clock.shift_s)
+        bundles.resources(bundle, "Claim")[0]["meta"] = {"lastUpdated": updated.isoformat(timespec="milliseconds")}
+        file.write_text(json.dumps(bundle), encoding="utf-8")
         split = self(f"{hospital}-registrar", "counter", "settle", file, "--wait-ms", 30000)
         paid = [one["pays_fen"] for one in split["payers"]]
         check(paid == [1_000_000, amount * 100 - 1_000_000], f"the first insurer pays its limit, the second one the rest: {split}")
@@ -45,11 +49,11 @@ class Client:
 
 
 def run_together(net, data, old_nodes):
-    known, _ = stored_networks.return_to(net, data)
+    known, clock = stored_networks.return_to(net, data)
     stored_networks.unpack(net, data / "programs.tar.zst")
     net.own_programs = {node: net.root / "baoliand" for node in old_nodes}
     stored_networks.start(net)
-    old, new = Client(net, net.root / "baolian"), Client(net, net.programs.cli)
+    old, new = Client(net, net.root / "baolian", clock), Client(net, net.programs.cli, clock)
     listed = {one["claim"] for one in old("bureau-auditor", "claim", "list")["claims"]}
     check(listed == {one["claim"] for one in known["claims"]}, "the old command line lists the stored claims")
     for rank, insurer in enumerate(("insurer-a", "insurer-b"), 30):

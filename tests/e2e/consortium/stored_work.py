@@ -7,7 +7,7 @@ import shutil
 from typing import Any
 
 from claims import accounts
-from support import evaluators, insured_stays
+from support import evaluators, insured_stays, network
 from support.dashboard import counted
 from support.network import Network, bundles, check, wait_for
 
@@ -35,7 +35,7 @@ def correct_final_payout(net, _known):
     """Version 2 has paid 4,200.00 for stay 3. A correction cannot lower that, so it becomes a case."""
     file = net.root / "corrected.json"
     file.write_text(json.dumps(bundles.stay(3, "999999195001010034", [("surgery", 3200.0, "A")])), encoding="utf-8")
-    net.cli(CLERK, "discharge", file, "--anyway", fine=(3,))
+    net.cli(CLERK, "discharge", file, network.ACCEPT, fine=(3,))
     wait_for("the insurer has a case", 60, lambda: "bill_corrected" in [one["case"] for one in net.cli("insurer-a-adjuster", "claim", "cases")["cases"]])
 
 

@@ -26,7 +26,7 @@ def late_first_bill(w, first_yuan, returned=0):
         file.write_text(json.dumps(insured_stays.settled_bundle(net, number, PAID, items, {"basic-pool": 0})))
     for file in files[1:]:
         before = w.files("insurer-a")
-        stays.append(net.cli(CLERK, "counter", "settle", file, "--anyway", "--wait-ms", 30000)["stay"])
+        stays.append(net.cli(CLERK, "counter", "settle", file, network.ACCEPT, "--wait-ms", 30000)["stay"])
         net.cli(CLERK, "counter", "leave", stays[-1])
     bill = min(w.files("insurer-a") - before).split(".")[0]
 
@@ -44,7 +44,7 @@ def late_first_bill(w, first_yuan, returned=0):
     if returned:
         booked = net.cli(ADJUSTER, "claim", "money-back", claim, "--amount", f"{returned}.00", "--reference", "B-1")
         check(booked["kept_fen"] == 1_320_000 - 100 * returned, f"a repayment needs no bill: {booked}")
-    first, *_ = net.cli(CLERK, "counter", "settle", files[0], "--anyway", "--wait-ms", 30000)["payers"]
+    first, *_ = net.cli(CLERK, "counter", "settle", files[0], network.ACCEPT, "--wait-ms", 30000)["payers"]
     # Nobody can compare it with the destroyed bill of the same day.
     net.cli(ADJUSTER, "claim", "review", first["claim"], "--verdict", "accept", "--reason", "another stay", network.ACCEPT)
     return payer

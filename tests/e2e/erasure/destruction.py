@@ -99,7 +99,7 @@ def refused_report(w, refused, person=UNFILED, files=4):
     file = w.net.root / "refused.json"
     file.write_text(json.dumps(stays[1]))
     before = w.files("hospital-a")
-    answer = w.net.cli("hospital-a-registrar", "discharge", file, "--anyway", fine=(3,))
+    answer = w.net.cli("hospital-a-registrar", "discharge", file, network.ACCEPT, fine=(3,))
     left = w.files("hospital-a") - before
     check(len(left) == files, f"a bill and its source, with their keys: {left}, {answer}")
     return left

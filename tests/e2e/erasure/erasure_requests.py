@@ -56,7 +56,7 @@ class World:
     def report(self, number, person, amount=4200.0):
         file = self.net.root / "stay.json"
         file.write_text(json.dumps(bundles.stay(number, person, [("surgery", amount + number, "A")])))
-        return self.net.cli(CLERK, "discharge", file, "--anyway", fine=None)["discharges"][0]
+        return self.net.cli(CLERK, "discharge", file, network.ACCEPT, fine=None)["discharges"][0]
 
     def paid(self, number, person):
         stay = self.report(number, person)
@@ -99,7 +99,7 @@ def requests(w):
     check(len(w.rows(BUREAU, TWO_VISITS)) == 1 and w.ask(CLERK, TWO_VISITS) == 2, "only the hospital finds a bill without a claim")
 
     (net.root / "owes.json").write_text(json.dumps(bundles.stay(8, OWES, [("surgery", 4208.0, "A")])))
-    w.owes = net.cli(CLERK, "counter", "settle", net.root / "owes.json", "--anyway")
+    w.owes = net.cli(CLERK, "counter", "settle", net.root / "owes.json", network.ACCEPT)
     w.ask(CLERK, OWES)
     w.put(TWO_FORMS)
     for profile in (CLERK, BUREAU):
@@ -208,7 +208,7 @@ def after_the_lapse(w):
 def custodian_is_asked(w):
     wait_for("the silent custodian is listed", 40, lambda: any((row["record"], row["reason"]) == (w.unconfirmed, "custodian")
                                                                for row in w.net.cli(BUREAU, "audit", "erasure")["records"]))
-    late = w.net.cli(CLERK, "discharge", w.net.root / "late.json", "--anyway", fine=None)
+    late = w.net.cli(CLERK, "discharge", w.net.root / "late.json", network.ACCEPT, fine=None)
     check(w.ask(BUREAU, LATE_WRONG, "--record", w.late) == 1, f"the chain does not show a correction after the lapse: {late}")
     w.clock.move(3 * DAY_S + 900)
     wait_for("the custodian stops the task", 40, lambda: w.rows(BUREAU, LATE_WRONG)[w.late]["state"] == "stopped")

@@ -108,14 +108,17 @@ void DeathFetcher::on_connection(const InstitutionId& institution) {
   fetches_.wake();
 }
 
-std::vector<std::string> DeathFetcher::silent_bureaus() const {
-  std::vector<std::string> out;
-  const std::vector<InstitutionId> bureaus = bureaus_with_register(services_);
-  const MutexLock lock(mutex_);
-  for (const InstitutionId& bureau : bureaus) {
-    if (!answered_.contains(bureau)) out.push_back(institution_name(services_.state(), bureau));
-  }
-  return out;
+RecoveryPart DeathFetcher::recovery_part() const {
+  return {.facts = [this](const Restore&) -> Result<std::vector<TaskFact>> {
+    std::vector<TaskFact> out;
+    const std::vector<InstitutionId> bureaus = bureaus_with_register(services_);
+    const MutexLock lock(mutex_);
+    for (const InstitutionId& bureau : bureaus) {
+      if (answered_.contains(bureau)) continue;
+      out.push_back({.name = "owes_deaths", .text = institution_name(services_.state(), bureau)});
+    }
+    return out;
+  }};
 }
 
 Result<Next> DeathFetcher::fetch_all() {

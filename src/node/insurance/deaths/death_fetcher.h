@@ -17,6 +17,7 @@
 #include "core/mutex.h"
 #include "node/insurance/deaths/death_lists.h"
 #include "node/runtime/scheduling/controller.h"
+#include "node/runtime/tasks/recovery_part.h"
 #include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
@@ -36,8 +37,8 @@ class DeathFetcher {
   /// False from the start, and from another insurer's death, until the bureaus were asked. No bank
   /// order leaves meanwhile.
   bool has_asked() const { return asked_ == wanted_; }
-  /// The names of the bureaus that have not answered since the start.
-  std::vector<std::string> silent_bureaus() const;
+  /// Names the bureaus that have not answered since the start.
+  RecoveryPart recovery_part() const;
 
  private:
   Result<Next> fetch_all();

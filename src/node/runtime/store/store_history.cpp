@@ -47,13 +47,6 @@ Result<std::vector<StoreGap>> store_gaps(const ledger::RowStore& store) {
   return plain_keys(store, kStoreGaps);
 }
 
-Result<TimeMs> store_whole_since(const ledger::RowStore& store) {
-  TRY(TimeMs out, store_made_at(store));
-  TRY(const std::vector<StoreGap> gaps, store_gaps(store));
-  for (const StoreGap& gap : gaps) out = std::max(out, gap.second);
-  return out;
-}
-
 bool is_directory_unconfirmed(const std::string& data_directory) {
   std::error_code error;
   return std::filesystem::exists(data_directory + kUnconfirmedMark, error);

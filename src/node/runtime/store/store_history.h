@@ -21,9 +21,6 @@ inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made", TableClass::t
 Result<TimeMs> store_made_at(const ledger::RowStore& store);
 /// Returns: as RowStore::scan().
 Result<std::vector<StoreGap>> store_gaps(const ledger::RowStore& store);
-/// From when on the store has all rows; zero if it is not known to lack any. Returns: as
-/// RowStore::scan().
-Result<TimeMs> store_whole_since(const ledger::RowStore& store);
 
 /// A data directory that no node has used is *unconfirmed*: the node may be new, or its disk may be
 /// missing. Only the chain tells which. Until then the node signs nothing and takes no write.

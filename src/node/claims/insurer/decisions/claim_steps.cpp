@@ -11,6 +11,7 @@
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/restores.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
@@ -252,8 +253,9 @@ Result<void> ClaimAgent::order_payment(const ClaimSnapshot& snapshot, std::uint1
   TRY(std::string insured, parts_.claimants.get(snapshot.rows.id));
   TRY(order.instruction.payee, payee_of_claim(services_, snapshot.rows.claim, std::move(insured)));
   TRY(const TimeMs restored_at, last_restore(services_.store));
-  TRY(parts_.payments.order(
-      order, snapshot.rows.decisions[number - 1U].payable->decided_at <= restored_at));
+  TRY(const TimeMs made_at, store_made_at(services_.store.rows()));
+  const TimeMs decided_at = snapshot.rows.decisions[number - 1U].payable->decided_at;
+  TRY(parts_.payments.order(order, decided_at <= std::max(restored_at, made_at)));
   // At once: under load the next turn of the controller is some turns of others away.
   send_payments();
   payments_.wake();
