@@ -72,6 +72,7 @@ def same_answers(net, answers):
     for one in answers:
         if sums := one["answer"].get("accumulators"):  # the replay of a year has no sums of what engine 4 granted
             sums[:] = [each for each in sums if not each["id"] & 0x4000]
+        one["answer"].pop("receipt_tag", None)  # it names the journal's last entry now
         found = as_far_as_known(net.cli(one["profile"], *one["command"]), one["answer"])
         check(found == one["answer"], f"{one['command']} answers {found}, it was {one['answer']}")
 

@@ -39,9 +39,15 @@ def correct_final_payout(net, _known):
     wait_for("the insurer has a case", 60, lambda: "bill_corrected" in [one["case"] for one in net.cli("insurer-a-adjuster", "claim", "cases")["cases"]])
 
 
+def correct(net, bill, amount, new_amount, hospital="hospital-a"):
+    number = bundles.resources(bill, "Encounter")[0]["identifier"][0]["value"]
+    version = net.cli(f"{hospital}-registrar", "counter", "show", number)["bill_version"]
+    accounts.settle(net, json.loads(json.dumps(bill).replace(amount, new_amount)), hospital, corrects=version)
+
+
 def correct_old_stay(net, known):
     """The bill falls by 500.00, of which the second insurer had paid 90 %. Its benefit stays."""
-    accounts.settle(net, json.loads(json.dumps(known["bill"]).replace("11500.0", "11000.0")))
+    correct(net, known["bill"], "11500.0", "11000.0")
     split = net.cli(CLERK, "counter", "show", "ZY-INJURY")
     check([(one["pays_fen"], one["benefit_fen"]) for one in split["payers"]] == [(1_000_000, 0), (91_000, 10_000)], f"the third bill: {split}")
     check(net.cli("insurer-b-compliance", "audit", "payout", split["payers"][1]["claim"], "--open")["holds"], "old and new decisions recompute")
@@ -68,7 +74,7 @@ def settle_old_month(net, known):
 
 def replay_old_year(net: Network, known: dict[str, Any]) -> None:
     """The first of two stays falls by another 1,000.00. In the Raft network, their first decisions are of version 3."""
-    accounts.settle(net, json.loads(json.dumps(known["earlier_bill"]).replace("7000.0", "6000.0")), "hospital-b")
+    correct(net, known["earlier_bill"], "7000.0", "6000.0", "hospital-b")
     wait_for("both payers decide again on the second stay", 60, lambda: [400_000, 100_000] == [
         one.get("granted_fen") for one in net.cli("hospital-b-registrar", "counter", "show", "ZY-61")["payers"]])
 
