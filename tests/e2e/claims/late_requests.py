@@ -60,7 +60,7 @@ def receipts(net):
 def deposits(net):
     stay = Stay(net)
     stay.report_and_pay(50000, "--paid", "70000.00", "--above-bill")
-    refused(net, "earlier deposit", CLERK, "discharge", stay.file(50000), "--paid", "60000.00", "--above-bill")
+    refused(net, "refund_differs", CLERK, "discharge", stay.file(50000), "--paid", "60000.00", "--above-bill")
     stay.expect(due_now_fen=-2_000_000)
 
 
@@ -75,7 +75,8 @@ def reversals(net):
     for options in ((), ("--bill-version", 2)):
         net.cli(CLERK, *reverse, *options, fine=None)
         stay.expect(bill_version=4, reversed=False)
-    check(net.cli(CASHIER, *reverse, "--bill-version", 4)["reversed"], "the bill that came back is reversed")
+    check(not net.cli(CLERK, "task", "list", "--kind", "order_unknown")["tasks"], "late reversals leave no task")
+    check(net.cli(CASHIER, *reverse, "--bill-version", 4, network.ACCEPT)["reversed"], "a person can go back to the reversal")
 
 
 def repayments(net):
@@ -159,7 +160,7 @@ def receipt_of_two_persons(net):
     check("share was 4,000.00" in net.cli(CLERK, "counter", "show", stay.id)["payers"][0]["reason"], "the clerk learns the patient's part")
     refused(net, "of two persons", CLERK, "counter", "leave", stay.id)
     refused(net, "parts of both persons", CLERK, "counter", "leave", stay.id, "--paid=3000.00", "--wrong-person-paid=3000.00")
-    refused(net, "parts of both persons", CLERK, "counter", "leave", stay.id, "--paid=4000.00", "--wrong-person-paid=-3000.00")
+    refused(net, "confirmation_needed", CLERK, "counter", "leave", stay.id, "--paid=4000.00", "--wrong-person-paid=-3000.00")
     check(stay.leave("--paid", "0.00")["due_now_fen"] == 0, "a stated total is recorded")
 
 
