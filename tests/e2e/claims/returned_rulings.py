@@ -48,7 +48,7 @@ class Patient:
         self.city.follow(node, "hospital-a")
         self.city.wait(f"{node} reviews stay {month} with {entries}", lambda: self.city.claim(node, claim).get("state") == "in_review")
         answer = self.city.net.cli(f"{node}-adjuster", "claim", "review", claim, "--reason=checked", *entries, fine=(1, 2, 3) if doubt else (0,))
-        check(doubt in json.dumps(answer), f"the doubt '{doubt}' stops the signature: {answer}")
+        check(doubt in str(answer), f"the doubt '{doubt}' stops the signature: {answer}")
 
     def is_granted(self, node: str, month: int, yuan: int) -> None:
         self.city.wait(f"{node} grants {yuan} for stay {month}", lambda: self.payer(node, month).get("granted_fen") == yuan * 100)

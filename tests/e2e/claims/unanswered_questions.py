@@ -38,10 +38,14 @@ def review(city: City, claim: str, *entries: str, fine: tuple[int, ...] = (0,)) 
     return city.net.cli(ADJUSTER, "claim", "review", claim, "--reason=checked", *entries, fine=fine)
 
 
+def doubts(city: City, claim: str, *entries: str) -> str:
+    return " ".join(one["text"] for one in review(city, claim, *entries, fine=(3,))["task"]["facts"])
+
+
 def unclear_return(city: City) -> None:
     """The product pays 20 % of class C from 6,000, and 80 % from 20,000."""
     claim = in_review(city, stay(0, [item("drug", 30000), item("beauty", 10000)], [item("bed", 20000, "A"), item("drug", -5000)]))
-    refusal = review(city, claim, "--refuse-item=2=cosmetic", fine=(1, 2))["message"]
+    refusal = doubts(city, claim, "--refuse-item=2=cosmetic")
     check("pays 6,800.00" in refusal and "25,000.00 CNY for liability 1" in refusal, refusal)
     check(review(city, claim, "--refuse-item=2=cosmetic", "--expense=1=25000.00")["granted_fen"] == 680000, "the return is deducted")
 
@@ -51,7 +55,7 @@ def unknown_class(city: City) -> None:
     del bundles.resources(bundle, "Claim")[0]["item"][1]["extension"]
     city.ask(ADJUSTER, "/v1/manual-reviews", {"policies": [policy_of(city, 1)], "reason": "sample"})
     claim = in_review(city, bundle)
-    refusal = review(city, claim, fine=(1, 2))["message"]
+    refusal = doubts(city, claim)
     check("lacks its catalogue class" in refusal and "10,800.00" in refusal, refusal)
     check(review(city, claim, "--set-class=2=A")["granted_fen"] == 280000, "an entered class needs no confirmation")
 

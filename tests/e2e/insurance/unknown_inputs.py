@@ -87,7 +87,7 @@ def other_code_system(scene: Scene, person: str) -> None:
     claim = scene.payer(stay, "person_decides")["claim"]
     doubt = scene.doubt(claim)
     check(doubt["code"] == "diagnosis_not_comparable" and "1,000.00 CNY for liability 1" in doubt["text_en"], doubt)
-    check("cannot be compared" in scene.review(claim, "--pay-nothing", fine=(1, 2))["message"], "nobody pays 0.00 unawares")
+    check("cannot be compared" in str(scene.review(claim, "--pay-nothing", fine=(3,))["task"]), "nobody pays 0.00 unawares")
     check(scene.review(claim, "--expense=1=1000.00")["payable_fen"] == 1000_00, "the adjuster pays")
     scene.payer(stay, "agreed")
     scene.recomputes(claim)
@@ -151,7 +151,7 @@ def missing_list(scene: Scene, person: str) -> None:
     scene.go_to(6, 14)
     scene.payer(stay, "person_decides")
     check(scene.doubt(claim)["code"] == "content_missing", "the adjuster is told")
-    check("has not arrived" in scene.review(claim, "--expense=1=1000.00", fine=(1, 2))["message"], "and must confirm it")
+    check("has not arrived" in str(scene.review(claim, "--expense=1=1000.00", fine=(3,))["task"]), "and must confirm it")
     check(scene.review(claim, "--expense=1=1000.00", network.ACCEPT)["payable_fen"] == 1000_00, "the adjuster can pay")
     scene.payer(stay, "agreed")
     scene.recomputes(claim)
