@@ -466,7 +466,7 @@ def right_person_after_reversal(scene: Scene) -> None:
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "reverse", wrong.number, "--wait-ms", "30000").stdout
     check(f"counter leave {wrong.stay[:12]}" in screen, f"the next command names this stay: {screen}")
     right.number = wrong.number
-    scene.city.ask(CLERK, "/v1/discharges", right.bundle(BILL))
+    scene.city.confirm(CLERK, "/v1/discharges", right.bundle(BILL))  # nothing shows that it is newer than the reversal
     expect(wrong.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[BY_TOWN])
     third = Patient(scene, TOWN)
     third.number = wrong.number
@@ -491,6 +491,8 @@ def unintended_versions(scene: Scene) -> None:
     check("an earlier version" in refusal(patient, interim), "an old file does not replace a newer one")
     other = bundles.with_details(patient.bundle(SMALLER + 100), interim=True)
     check("the final bill is reported" in refusal(patient, other), "nor does an interim bill the final one")
+    task = f"/v1/tasks/bill_faults-{patient.stay}"
+    scene.city.ask(CLERK, f"{task}/answer", {"accept": scene.city.ask(CLERK, task)["fingerprint"], "choice": "discard"})
     check(scene.city.settle(HOSPITAL, interim, anyway=True, bill_version=2)["interim"], "unless the clerk insists")
 
 
