@@ -51,18 +51,18 @@ def check_several_files(net):
         examples = examples.replace(f"urn:uuid:{name}", f"{kind}/{name}")
     lines = [json.dumps(entry["resource"], ensure_ascii=False) for entry in json.loads(examples)["entry"]]
 
-    def dry_run(*contents):
+    def dry_run(*contents, more=()):
         paths = [pathlib.Path(net.root) / f"part{number}" for number in range(len(contents))]
         for path, content in zip(paths, contents):
             path.write_bytes(content)
-        done = subprocess.run([net.programs.cli, "discharge", "--dry-run", *paths], capture_output=True, text=True, timeout=60)
+        done = subprocess.run([net.programs.cli, "discharge", "--dry-run", *more, *paths], capture_output=True, text=True, timeout=60)
         return done.returncode, done.stdout + done.stderr
 
     for encoding in "utf-8-sig", "utf-16", "gbk":
-        code, said = dry_run("".encode(encoding), *[line.encode(encoding) for line in lines])
+        code, said = dry_run("".encode(encoding), *[line.encode(encoding) for line in lines], more=["--encoding", "GBK"])
         network.check(code == 0 and "住院7" in said, f"{encoding}: {said}")
     code, said = dry_run(lines[0].encode(), lines[1].encode(), lines[2].encode("gbk"))
-    network.check(code == 1 and "different encodings" in said, f"mixed: {said}")
+    network.check(code == 1 and "part2: the byte at line 1" in said and "--encoding" in said, f"mixed: {said}")
     code, said = dry_run(b'<Bundle xmlns="http://hl7.org/fhir"/>', *[line.encode() for line in lines])
     network.check(code == 1 and "part0 has not" in said, f"a Bundle and an export: {said}")
 

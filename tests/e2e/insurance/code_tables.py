@@ -70,7 +70,7 @@ def explain(net: Network) -> None:
     for target, paid in (("C34.900", "3,500.00"), ("D14.300", "1,000.00")):
         table.write_text(f"source,target,text\n{DOUBTFUL},{target},肿瘤", encoding="gb18030")
         [decision] = net.cli(ADJUSTER, "product", "explain", net.root / "product-insurer-a.json", "--bill", net.root / "stay.json",
-                             "--pre-existing", "yes", "--map", table, "--columns", "target_name=C")["decisions"]
+                             "--pre-existing", "yes", "--map", table, "--columns", "target_name=C", "--encoding", "GB18030")["decisions"]
         check(paid in decision["explanation"], f"a table serves without a node: {decision}")
 
 

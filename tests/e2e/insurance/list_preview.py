@@ -132,6 +132,26 @@ def check_requests(net, product):
     check(net.cli(*command, "--accept", fingerprint)["counts"]["already"] == 1, "the command takes it")
 
 
+def check_bills(net):
+    clerk = "hospital-a-registrar"
+
+    def bill(number, encoding="gb18030"):
+        stay = bundles.as_of_today(bundles.stay(number, PERSONS[number], [("床位费", 100.0, "A")]))
+        return write(net, json.dumps(stay, ensure_ascii=False), name=f"bill-{number}.json", encoding=encoding)
+    check("--encoding" in net.cli(clerk, "discharge", bill(0), fine=(1, 2))["message"], "the encoding of a bill is not guessed")
+    net.cli(clerk, "sender", "save", "his", "--encoding", "GB18030")
+    net.cli(clerk, "discharge", bill(0), "--sender", "his")
+    net.cli(clerk, "counter", "preview", bill(1), "--encoding", "GB18030")
+    net.cli(clerk, "sender", "save", "his", "--member", json.loads(net.profile(clerk).read_text())["member"])
+    draft = net.cli(clerk, "counter", "send", bill(1))
+    net.cli(clerk, "counter", "settle", draft["id"], "--draft", "--wait-ms", 0)
+    net.cli(clerk, "discharge", bill(2), bill(3, "utf-8-sig"))
+    for number in range(4):
+        again = net.cli(clerk, "discharge", bill(number, "utf-8"), "--encoding", "UTF-8")["discharges"][0]
+        check(again["repeated"], f"the bill is the same as in UTF-8: {again}")
+    net.cli(clerk, "discharge", bill(0, "utf-8"), fine=(1, 2))
+
+
 def test(make, options):
     net = make()
     data = pathlib.Path(options.data)
@@ -144,6 +164,7 @@ def test(make, options):
     check_terminal(net, product)
     check_sender(net)
     check_requests(net, product)
+    check_bills(net)
     print(f"sample lists: {'read' if has_samples else 'skipped, they are not there'}")
 
 

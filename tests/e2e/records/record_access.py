@@ -231,6 +231,13 @@ def person_routes(world):
         "POST /v1/authorizations": Line("/v1/authorizations", {**person, **scope}, (OFFICER,)),
         "POST /v1/agreed-lists": Line("/v1/agreed-lists", {"persons": [PERSON], **scope}, (OFFICER,)),
         "GET /v1/policies": Line("/v1/policies", may_fail=True),
+        "GET /v1/tasks": Line("/v1/tasks", profiles=(ADJUSTER, REGISTRAR, OFFICER)),
+        "GET /v1/tasks/*": None,  # each kind records its own facts
+        "POST /v1/tasks/*/answer": None,
+        "GET /v1/inbox": Line("/v1/inbox", profiles=(REGISTRAR,)),
+        "GET /v1/journal": Line(f"/v1/journal?claim={world.settled}", shows=facts("amount")),
+        "GET /v1/deaths": Line("/v1/deaths", profiles=(OFFICER,)),
+        "POST /v1/deaths": Line("/v1/deaths", {}, (OFFICER,), may_fail=True),
         "GET /v1/senders": Line("/v1/senders"),
         "POST /v1/senders": Line("/v1/senders", {"name": "bank"}, (OFFICER,), may_fail=True),
         "POST /v1/senders/remove": Line("/v1/senders/remove", {"name": "bank"}, (OFFICER,), may_fail=True),

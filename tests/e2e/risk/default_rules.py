@@ -35,6 +35,8 @@ def check_try(net):
     folder = net.root / "bills"
     (folder / "export").mkdir(parents=True)
     (folder / "false.json").write_text(json.dumps(false_bill("F1"), ensure_ascii=False), encoding="gb18030")
+    check(tried(net, "default", folder / "false.json", "--encoding", "GB18030")["bills"] == 1, "a bill in a named encoding")
+    (folder / "false.json").write_text(json.dumps(false_bill("F1"), ensure_ascii=False), encoding="utf-8")
     shutil.copy(EXAMPLES / "discharges/published_case.xml", folder)
     shutil.copy(EXAMPLES / "national-interface/settled.json", folder)
     entries = false_bill("F2", beds=None)["entry"]
@@ -44,9 +46,9 @@ def check_try(net):
     for entry in json.loads(text):
         with open(folder / "export" / f"{entry['resource']['resourceType']}.ndjson", "a", encoding="utf-8") as file:
             print(json.dumps(entry["resource"]), file=file)
-    for name, encoding in (("Patient", "utf-16"), ("Encounter", "utf-16-be")):
+    for name, encoding in (("Patient", "utf-16-le"), ("Encounter", "utf-16-be")):
         part = folder / "export" / f"{name}.ndjson"
-        part.write_bytes(part.read_text().encode(encoding))
+        part.write_bytes(("\ufeff" + part.read_text()).encode(encoding))
     (folder / "cut.json").write_text("{")
     print(net.run(net.programs.cli, "risk", "try", "default", folder, "--language", "zh", fine=(1,)).stdout)
     answer = tried(net, EXAMPLES / "risk/default.json", folder, fine=(1,))

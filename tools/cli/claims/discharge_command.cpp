@@ -7,6 +7,8 @@
 #include "cli/claims/settlement_commands.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/sender_commands.h"
+#include "cli/runtime/table_options.h"
 #include "cli/runtime/task_commands.h"
 #include "cli/runtime/terminal.h"
 #include "formats/fhir/dates.h"
@@ -27,6 +29,8 @@ struct DischargeOptions {
   bool base_cost_item = false;
   std::optional<std::uint64_t> bill_version;
   std::optional<Hash> accept;
+  std::string encoding;
+  std::string sender;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
   std::vector<std::string> person_id_systems;
@@ -65,6 +69,15 @@ Result<Source> joined(const std::vector<Source>& files) {
   return all;
 }
 
+/// The node applies the member's sender to a file that it gets as it is.
+Result<void> add_saved_encoding(const Context& context, DischargeOptions& options) {
+  const bool joins = !options.dry_run && options.files.size() > 1;
+  if (!options.encoding.empty() || (options.sender.empty() && !joins)) return ok();
+  TRY(const v1::Sender sender, saved_sender(context, options.sender));
+  options.encoding = sender.encoding;
+  return ok();
+}
+
 /// Several Bundles are reported one after the other. Files with one resource on each line refer to
 /// each other: they are one text.
 Result<std::vector<Source>> read_files(const DischargeOptions& options) {
@@ -76,10 +89,13 @@ Result<std::vector<Source>> read_files(const DischargeOptions& options) {
     if (!bytes) return fail(bytes.error().code, path + ": " + bytes.error().context);
     // An export has an empty file for a type without resources.
     const auto is_empty = [&] { return bytes->find_first_not_of(" \t\r\n") == std::string::npos; };
-    if (options.files.size() > 1 && !is_empty()) {
-      if (auto text = fhir::to_utf8(*bytes)) *bytes = *std::move(text);
-      if (!is_empty()) (has_resource_lines(*bytes) ? with_lines : other) = &path;
+    const bool has_several = options.files.size() > 1;
+    if ((has_several || !options.encoding.empty()) && !is_empty()) {
+      auto text = fhir::to_utf8(*bytes, options.encoding);
+      if (!text) return fail(text.error().code, path + ": " + text.error().context);
+      *bytes = *std::move(text);
     }
+    if (has_several && !is_empty()) (has_resource_lines(*bytes) ? with_lines : other) = &path;
     out.push_back({path, *std::move(bytes)});
   }
   if (with_lines == nullptr) return out;
@@ -174,6 +190,8 @@ std::string discharges_target(const DischargeOptions& options) {
   std::string query;
   if (options.base_cost_item) query += "&base_cost_item=1";
   if (options.bill_version) query += fmt::format("&bill_version={}", *options.bill_version);
+  if (!options.encoding.empty()) query += "&encoding=UTF-8";  // read_files() has converted them
+  if (!options.sender.empty()) query += "&sender=" + net::percent_encode(options.sender);
   if (!query.empty()) query.front() = '?';
   return "/v1/discharges" + query;
 }
@@ -332,7 +350,7 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; or the calls of the national insurance interface\n"
-      "(docs/integrate/national-interface.md); in UTF-8, UTF-16 or GB18030.\n\nExamples:\n"
+      "(docs/integrate/national-interface.md); in UTF-8, or as --encoding says.\n\nExamples:\n"
       "  baolian discharge examples/discharges/published_case.json\n"
       "  baolian discharge Patient.ndjson Encounter.ndjson Claim.ndjson Condition.ndjson\n"
       "  baolian --json discharge bundle.json --dry-run --currency USD --base-cost-item");
@@ -342,6 +360,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
   command->add_flag("--dry-run", options->dry_run, "read the file only; no node is needed");
   add_bill_version_option(*command, options->bill_version);
   add_accept_option(*command, options->accept);
+  add_encoding_option(*command, options->encoding);
+  add_sender_option(*command, options->sender);
   command->add_flag("--base-cost-item", options->base_cost_item,
                     "where the items of an invoice are less than its total, add one line of the\n"
                     "difference, named as added: Synthea puts an encounter's base cost into the\n"
@@ -357,6 +377,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
   add_payment_options(*command, *options);
   command->add_flag("--json", context.json, "JSON for programs");
   command->callback([options, &context] {
+    if (const auto added = add_saved_encoding(context, *options); !added)
+      return context.failed(added.error());
     if (options->dry_run) return dry_run(context, *options);
     const auto answer = post(context, *options);
     show(context, answer, print_discharges);

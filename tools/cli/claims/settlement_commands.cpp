@@ -13,6 +13,7 @@
 #include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
 #include "cli/runtime/short_ids.h"
+#include "cli/runtime/table_options.h"
 #include "cli/runtime/task_commands.h"
 #include "cli/runtime/terminal.h"
 #include "core/normalized_text.h"
@@ -42,6 +43,8 @@ struct SettleOptions {
   std::string receipt_tag;
   std::optional<std::uint64_t> bill_version;
   std::optional<Hash> accept;
+  std::string encoding;
+  std::string sender;
   std::string language = "zh";
   std::string reference;
   v1::RegionInput home;
@@ -123,7 +126,9 @@ Result<std::string> named_draft(Context& context, const std::string& text) {
 Result<json> ask_preview(Context& context, const SettleOptions& options) {
   v1::PreviewBill::In in{.base_cost_item = options.base_cost_item,
                          .home = options.home,
-                         .bill_version = options.bill_version};
+                         .bill_version = options.bill_version,
+                         .encoding = options.encoding,
+                         .sender = options.sender};
   if (options.is_draft) {
     TRY(in.draft_id, named_draft(context, options.file));
   }
@@ -135,7 +140,8 @@ Result<json> ask_preview(Context& context, const SettleOptions& options) {
 Result<json> send_draft(Context& context, const SettleOptions& options) {
   return post_counter_bill(
       context, options,
-      v1::target_of<v1::SendDraft>({options.base_cost_item, options.bill_version, options.accept}));
+      v1::target_of<v1::SendDraft>({options.base_cost_item, options.bill_version, options.accept,
+                                    options.encoding, options.sender}));
 }
 
 std::string draft_remarks(const json& draft) {
@@ -203,7 +209,9 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                     .accept = options.accept,
                     .base_cost_item = options.base_cost_item,
                     .home = options.home,
-                    .bill_version = options.bill_version};
+                    .bill_version = options.bill_version,
+                    .encoding = options.encoding,
+                    .sender = options.sender};
   if (!options.refund.empty()) {
     TRY(in.refund, counter_amount(context, options.refund, "--refund"));
   }
@@ -449,6 +457,8 @@ void add_bill_options(CLI::App& command, SettleOptions& options) {
           "in place of a file, name a draft by its id; for a preview also by its stay's number")
       ->excludes("--base-cost-item");
   add_bill_version_option(command, options.bill_version);
+  add_encoding_option(command, options.encoding);
+  add_sender_option(command, options.sender);
   add_region_options(command, options);
 }
 
@@ -462,6 +472,8 @@ void add_draft_commands(CLI::App& group, Context& context) {
   send->add_option("file", options->file, "as for 'counter settle'")->required();
   send->add_flag("--base-cost-item", options->base_cost_item, "as for 'baolian discharge'");
   add_bill_version_option(*send, options->bill_version);
+  add_encoding_option(*send, options->encoding);
+  add_sender_option(*send, options->sender);
   add_accept_option(*send, options->accept);
 
   auto* list = group.add_subcommand("drafts", "The bills that wait for a clerk");

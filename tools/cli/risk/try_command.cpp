@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "cli/runtime/progress_line.h"
+#include "cli/runtime/table_options.h"
 #include "contracts/calendar.h"
 #include "formats/fhir/money.h"
 #include "formats/input/risk/rules_file.h"
@@ -26,6 +27,7 @@ constexpr std::size_t kTriedFlagsShown = 20;
 
 struct RulesTrialOptions {
   std::string rules;
+  std::string encoding;
   std::vector<std::string> bills;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
@@ -111,7 +113,7 @@ Result<node::pricing::Bills> read_tried_bills(const RulesTrialOptions& options,
                                     [&](std::string_view what, std::size_t done, std::size_t of) {
                                       progress.show(what, done, of);
                                     }},
-                                   {});
+                                   {.encoding = options.encoding});
   reader.refuse_tables();
   for (const std::string& path : options.bills) TRY(reader.add_path(path));
   return std::move(reader).finish();
@@ -193,6 +195,7 @@ void add_risk_try_command(CLI::App& risk_group, Context& context) {
   command->add_option("rules", options->rules, "a rules file, or 'default' for the built-in one")
       ->required();
   command->add_option("bills", options->bills, "files or folders: FHIR, or national calls");
+  add_encoding_option(*command, options->encoding);
   command->add_option("--currency", options->currency, "of bills and rules; default: CNY");
   command->add_option("--utc-offset", options->utc_offset_minutes, kUtcOffsetHelp);
   command->add_option("--language", options->language, "of the flags' sentences; default: en")

@@ -66,15 +66,18 @@ void print_senders(const json& answer) {
 
 }  // namespace
 
+Result<v1::Sender> saved_sender(const Context& context, const std::string& name) {
+  TRY(const Profile profile, context.profile());
+  const auto answer = context.call<v1::ListSenders>({.name = name});
+  // A node of release 0.4 has no senders.
+  if (!answer && answer.error().code == Errc::not_found && name.empty()) return v1::Sender{};
+  if (!answer) return answer.error();
+  return node::choose_sender(v1::answer_of<v1::ListSenders>(*answer).senders, name, profile.member);
+}
+
 Result<input::TableChoices> with_sender(const Context& context, input::TableChoices given,
                                         const input::OpenTable& file) {
-  TRY(const Profile profile, context.profile());
-  const auto answer = context.call<v1::ListSenders>({.name = given.sender});
-  // A node of release 0.4 has no senders.
-  if (!answer && answer.error().code == Errc::not_found && given.sender.empty()) return given;
-  if (!answer) return answer.error();
-  TRY(const v1::Sender sender, node::choose_sender(v1::answer_of<v1::ListSenders>(*answer).senders,
-                                                   given.sender, profile.member));
+  TRY(const v1::Sender sender, saved_sender(context, given.sender));
   return node::with_saved_choices(std::move(given), sender, file);
 }
 

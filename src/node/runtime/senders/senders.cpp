@@ -211,7 +211,7 @@ Result<input::TableChoices> api::with_sender(const ApiCall& call, input::TableCh
   return with_saved_choices(std::move(given), sender, TableFile::of_bytes(file, "the file").open);
 }
 
-Result<std::string> api::sent_text(const ApiCall& call) {
+Result<std::optional<std::string>> api::converted_body(const ApiCall& call) {
   const auto given = [&](const char* name) {
     return call.http.query.contains(name) ? call.http.query.at(name) : "";
   };
@@ -219,8 +219,13 @@ Result<std::string> api::sent_text(const ApiCall& call) {
   TRY(const v1::Sender sender,
       choose_sender(std::move(all), given("sender"), call.member.member.id));
   const std::string encoding = given("encoding").empty() ? sender.encoding : given("encoding");
-  if (encoding.empty()) return call.http.body;
-  return fhir::to_utf8(call.http.body, encoding);
+  if (encoding.empty()) return std::optional<std::string>();
+  TRY(fhir::check_encoding(encoding));
+  auto text = fhir::to_utf8(call.http.body, encoding);
+  if (text) return std::optional(*std::move(text));
+  // Staff get a task for a damaged bill, which may be a correction.
+  if (!is_utf8(call.http.body)) return std::optional<std::string>();
+  return text.error();
 }
 
 }  // namespace baolian::node

@@ -84,8 +84,7 @@ struct SaveSender {
       .path = "/v1/senders",
       .summary = "Saves options for the files of a sender. What the request leaves out stays.",
       .roles = kSenderKeepers,
-      .retry = Retry::runs_again,
-      .is_known_by_content = true,
+      .retry = Retry::kept_answer,
       .in_upgrade_mode = true,
   };
   struct In {
@@ -110,8 +109,7 @@ struct RemoveSender {
       .path = "/v1/senders/remove",
       .summary = "Forgets the options of a sender.",
       .roles = kSenderKeepers,
-      .retry = Retry::runs_again,
-      .is_known_by_content = true,
+      .retry = Retry::kept_answer,
       .in_upgrade_mode = true,
   };
   struct In {

@@ -6,6 +6,7 @@
 #include "node/claims/hospital/counter/split.h"
 #include "node/claims/hospital/inbox/inbox_api.h"
 #include "node/runtime/api/typed_route.h"
+#include "node/runtime/senders/senders_api.h"
 #include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
@@ -205,12 +206,15 @@ struct PreviewBill {
     RegionInput home = {};
     std::string draft_id = {};
     std::optional<std::uint64_t> bill_version = {};
+    std::string encoding = {};
+    std::string sender = {};
 
     FIELDS(In){
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_INPUTS(home),
         INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
         BILL_VERSION_INPUT,
+        SENDER_INPUTS,
     };
   };
   using Out = NamedPreview;
@@ -237,6 +241,8 @@ struct Settle {
     RegionInput home = {};
     std::string draft_id = {};
     std::optional<std::uint64_t> bill_version = {};
+    std::string encoding = {};
+    std::string sender = {};
 
     FIELDS(In){
         INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
@@ -248,6 +254,7 @@ struct Settle {
         INLINE_INPUTS(home),
         INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
         BILL_VERSION_INPUT,
+        SENDER_INPUTS,
     };
   };
   using Out = ReportedSplit;

@@ -422,6 +422,8 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
        .parameters = {{"base_cost_item", Field::flag},
+                      {"encoding"},
+                      {"sender"},
                       {"draft", Field::flag},
                       {"draft_id"},
                       {"bill_version", Field::number}},

@@ -126,6 +126,8 @@ std::vector<ApiRoute> discharge_routes() {
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
        .parameters = {{"base_cost_item", Field::flag},
+                      {"encoding"},
+                      {"sender"},
                       amount_in_fen("paid", "in fen: what the patient has paid in all"),
                       amount_in_fen("refund", "in fen: what goes back to patient and insurers"),
                       {"above_bill", Field::flag},

@@ -8,6 +8,7 @@
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/senders/senders.h"
 #include "node/runtime/tasks/task_routes.h"
 
 namespace baolian::node {
@@ -67,7 +68,13 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
     TRY(request.options.bill_version, api::query_number(call.http, "bill_version", 0));
   }
   const auto named = call.http.query.find("draft_id");
-  if (named == call.http.query.end()) return out;
+  if (named == call.http.query.end()) {
+    TRY(std::optional<std::string> converted, api::converted_body(call));
+    if (!converted) return out;
+    out.text = std::make_shared<const std::string>(*std::move(converted));
+    request.file = *out.text;
+    return out;
+  }
   if (adds_item == 1 || (!request.file.empty() && request.file != "{}")) {
     return api::bad_body("a draft is used as it was sent: give no file and no 'base_cost_item'");
   }
@@ -82,8 +89,8 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
   }
   TRY(auto content, services.store.get(kInboxFiles, draft.id));
   if (!content || content->empty()) return ended_draft_error();
-  out.draft = std::make_shared<const std::string>(*std::move(content));
-  request.file = *out.draft;
+  out.text = std::make_shared<const std::string>(*std::move(content));
+  request.file = *out.text;
   request.drafted = draft.message.arrived;
   request.options.sender = draft.message.options.sender;
   request.options.adds_base_cost = draft.message.options.adds_base_cost;

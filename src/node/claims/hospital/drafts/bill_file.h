@@ -12,7 +12,7 @@ namespace baolian::node {
 
 struct BillFile {
   BillRequest request{};
-  std::shared_ptr<const std::string> draft{};  ///< has the bytes of the request, if it names one
+  std::shared_ptr<const std::string> text{};  ///< the bytes of a draft, or the converted body
   bool is_sent = false;  ///< for a report or as a draft, and not only for a check
 };
 
@@ -22,8 +22,8 @@ enum class FileUse : std::uint8_t {
   report,
 };
 
-/// Reads the parameters `draft_id`, `base_cost_item`, `bill_version` and `accept`. Returns: the
-/// errors of find_draft(); Errc::bad_argument.
+/// Reads the parameters `draft_id`, `base_cost_item`, `bill_version`, `accept`, `encoding` and
+/// `sender`. Returns: the errors of find_draft(); Errc::bad_argument.
 Result<BillFile> bill_file_of(const ApiCall& call, FileUse use);
 
 /// Returns: the errors of DischargeReporter::check(); Errc::bad_argument for several stays.

@@ -6,6 +6,7 @@
 
 #include "node/claims/hospital/inbox/inbox_api.h"
 #include "node/runtime/api/typed_route.h"
+#include "node/runtime/senders/senders_api.h"
 #include "node/runtime/tables/draft_tables.h"
 #include "node/runtime/tasks/tasks_api.h"
 
@@ -28,11 +29,14 @@ struct SendDraft {
     bool base_cost_item = false;
     std::optional<std::uint64_t> bill_version = {};
     std::optional<Hash> accept = {};
+    std::string encoding = {};
+    std::string sender = {};
 
     FIELDS(In){
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         BILL_VERSION_INPUT,
         ACCEPT_INPUT,
+        SENDER_INPUTS,
     };
   };
   struct Out {
