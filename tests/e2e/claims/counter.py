@@ -135,8 +135,8 @@ def corrected_name(net, file, printed):
 
     old, new = printed["patient_name"], "阿依·𠮷示例"
     renamed = file.with_name("renamed.json")
-    renamed.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
-    draft = counter(net, "send", renamed)
+    renamed.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="gb18030")
+    draft = counter(net, "send", "--encoding", "GB18030", renamed)
     split = settle(net, draft["id"], "--draft")
     check((draft["state"], split["patient_name"], split["bill_version"]) == ("waiting", new, 2), f"{draft} {split}")
     check(settle(net, file)["patient_name"] == new and not stays_named(net, old), "the old file does not undo it")

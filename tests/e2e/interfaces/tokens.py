@@ -220,7 +220,7 @@ def test(make, options):
     clock.move(2 * 86400)
     refused(call(net, token, "GET /v1/me"), "has expired")
     clock.move(13 * 86400)
-    refused(net.post("hospital-a-registrar", f"/v1/discharges/check?draft_id={draft['id']}", {}), "it has expired", 404)
+    network.wait_for("a draft of 14 days is a task", 30, lambda: net.cli("hospital-a-registrar", "task", "list", "--kind", "draft_waits")["tasks"])
 
 
 network.main(test)

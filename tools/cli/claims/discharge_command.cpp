@@ -17,6 +17,7 @@
 #include "formats/fhir/text_encoding.h"
 #include "formats/input/dry_run.h"
 #include "formats/input/table.h"
+#include "net/http_target.h"
 
 namespace baolian::cli {
 namespace {
