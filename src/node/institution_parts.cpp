@@ -238,7 +238,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
   std::optional<PaymentProgram> payment_program;
-  ChainBookings bookings{services};
+  ChainBookings bookings{services, std::bind_front(&Monitor::has_caught_up, &monitor)};
   ClaimWork work{reconciler, std::bind_front(&Readiness::since, &readiness)};
   ClaimIndex index{services};
   Recovering recovering{
@@ -388,13 +388,18 @@ Result<void> InstitutionParts::State::open_payments() {
         std::bind_front(&Monitor::set_problem, &monitor, "payment program"));
   }
   const auto wake = [this] { claims->wake_payments(); };
+  const auto check_year = [this](const ClaimId& id) {
+    if (const auto claim = contracts::find_claim(services.state(), id))
+      payouts.enqueue(claim->policy);
+  };
   TRY(payments,
       PaymentOutbox::open(*local, *service, wall_clock,
                           {.is_owed = is_owed,
                            .on_answer = wake,
                            .check = check,
                            .on_held = on_held,
-                           .on_rebuilt = std::bind_front(&ChainBookings::on_rebuilt, &bookings)}));
+                           .on_rebuilt = std::bind_front(&ChainBookings::on_rebuilt, &bookings),
+                           .on_return_changed = check_year}));
   add_bank_tasks(services, *payments);
   return ok();
 }

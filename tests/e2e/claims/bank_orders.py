@@ -229,6 +229,7 @@ def lost_journal(net, backup, cancelled, repaid):
     repaid.order(state="posted", account="bank")
     wait_for("the entries follow from the chain", 90, lambda: repaid.entries() == before, 0.5)
     check(cancelled.entries() == [], "a cancelled order has none")
+    check(repaid.outcome("--returned", "--reference", "B-LOST")["may_be_paid"], "the node may have sent the next order before its loss")
 
 
 def test(make, _options):

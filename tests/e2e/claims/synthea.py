@@ -72,13 +72,11 @@ def report_all(net, bundles, problem, *options):
     """{claim: encounter number} of all discharges. Synthea lets some stays of a person overlap."""
     claims = {}
     for file in bundles.files:
-        report = ("hospital-a-registrar", "discharge", file, *options)
-        for stay in net.cli(*report, fine=(0, 3))["discharges"]:
-            if "fingerprint" in stay:
-                accepted = net.cli(*report, "--accept", stay["fingerprint"], fine=(0, 3))["discharges"]
-                stay = next(one for one in accepted if one["encounter"] == stay["encounter"])
+        patient = next(one for _, one in payouts.resources(payouts.read(file), "Patient"))
+        problems = [f"{problem} {SHORT}"] + ["possible_death 2"] * ("deceasedDateTime" in patient)
+        for stay in net.cli("hospital-a-registrar", "discharge", file, network.ACCEPT, *options)["discharges"]:
             network.check(stay["outcome"] == "filed" and len(stay["claims"]) == 1, f"{file.name}: {stay}")
-            network.check(stay["problems"] == [f"{problem} {SHORT}"], f"{file.name}: {stay['problems']}")
+            network.check(stay["problems"] == problems, f"{file.name}: {stay['problems']}")
             claims[stay["claims"][0]["claim"]] = stay["encounter"]
     network.check(len(claims) == CLAIMS, f"{len(claims)} claims filed, {CLAIMS} expected")
     return claims
@@ -109,9 +107,23 @@ def accept_overlaps(net):
     return len(claims) == CLAIMS and all(one["state"] in ("paid", "closed") for one in claims)
 
 
+def name_heir(net):
+    """One patient has died in the stay."""
+    def tasks():
+        return net.cli("insurer-a-adjuster", "task", "list", "--kind", "possible_death")["tasks"]
+
+    task, = network.wait_for("the order waits for an heir", 90, tasks, every=0.5)
+    policy = net.cli("insurer-a-adjuster", "claim", "show", task["subject"])["policy"]
+    heir = net.root / "heir.txt"
+    heir.write_text("999999198001010018")
+    net.cli("insurer-a-registrar", "policy", "payee", policy, "--person-file", heir, "--form", "H-1")
+    net.cli("insurer-a-adjuster", "policy", "payee", policy, "--person-file", heir)
+
+
 def paid(net, bundles):
     terms = enrol_all(net, bundles)
     encounters = report_all(net, bundles, "base_cost_item_added", "--base-cost-item")
+    name_heir(net)
     network.wait_for("an adjuster has accepted the overlapping stays", 90, lambda: accept_overlaps(net), every=0.5)
     listed = payouts.wait_all(net, "insurer-a-adjuster", CLAIMS, "closed", 90)
     policies = {claim["claim"]: claim["policy"] for claim in listed}

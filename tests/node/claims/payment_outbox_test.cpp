@@ -225,6 +225,21 @@ TEST_CASE("payment: a return reverses the entry once, and an order with a new id
   CHECK(std::ranges::count(orders, PaymentState::posted, &PaymentOrder::state) == 1);
 }
 
+TEST_CASE("payment: a return that is entered again after a restore may have been sent",
+          "[payment]") {
+  ScriptedBank bank;
+  Insurer insurer(bank);
+  const Hash id = numbered<Hash>(1);
+  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
+  insurer.work_at(0);
+  insurer.work_at(1);
+  REQUIRE(insurer.outbox->posted(id).has_value());
+  REQUIRE(insurer.outbox->record_return(id, {.reference = bank.reference(id)}, "", kStart + 1)
+              .has_value());
+  CHECK_FALSE(insurer.found(1).is_known_unpaid());
+  CHECK_FALSE(insurer.outbox->lower(insurer.found(1).instruction.decision, 1).has_value());
+}
+
 TEST_CASE("payment: an answer wakes the thread that takes it", "[payment]") {
   ScriptedBank bank;
   bank.choose = [] { return Reaction::answer_late; };

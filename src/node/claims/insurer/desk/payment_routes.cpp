@@ -15,6 +15,7 @@
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/posted_openings.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tasks/staff_task.h"
 
@@ -261,8 +262,9 @@ Result<std::string> record_payment_outcome(const ApiCall& call) {
   } else if (!has_come_back) {
     const api::StaffAction action{call, "payment outcome", claim.hex()};
     TRY(action.log("returned " + reference));
+    TRY(const TimeMs restored_at, last_restore(call.services.store));
     TRY(action.step(call.node.payments.record_return(
-        decision, {.reference = reference, .member = call.member.member.id}, reason)));
+        decision, {.reference = reference, .member = call.member.member.id}, reason, restored_at)));
   }
   TRY(const PaymentOrder recorded, call.node.payments.find(decision));
   TRY(const json out, order_json(call, recorded, /*with_amount=*/false));

@@ -18,6 +18,7 @@ namespace {
 
 /// The adjuster's request books first, because only it knows the member.
 constexpr std::uint64_t kAfterRequestMs = 10'000;
+constexpr std::uint64_t kCatchUpMs = 5'000;
 constexpr std::size_t kRebuiltPage = 256;
 
 /// nullopt: the decision moves no money back. Lowering an order has no reference.
@@ -76,11 +77,11 @@ Result<void> book_repayments(const Services& services, const ClaimId& id, std::u
   return ok();
 }
 
-ChainBookings::ChainBookings(const Services& services)
+ChainBookings::ChainBookings(const Services& services, std::function<bool()> has_caught_up)
     : services_(services),
+      has_caught_up_(std::move(has_caught_up)),
       repayments_(
-          services.reconciler,
-          {.name = "repayments", .from = StartPhase::started, .in_upgrade_mode = true},
+          services.reconciler, {.name = "repayments", .in_upgrade_mode = true},
           [this](const auto&) { return scan_repayments(); },
           [this](const ClaimId& id) -> Result<Next> {
             TRY(book_repayments(services_, id));
@@ -119,6 +120,9 @@ Result<KeyPage<Hash>> ChainBookings::scan_rebuilt(const std::optional<Hash>& aft
 /// A rebuilt order has its first amount. The chain says what was taken off the claim's orders, but
 /// not off which one. It counts with the newest, and only when no open order can still claim it.
 Result<Next> ChainBookings::book_rebuilt(const Hash& id) const {
+  // The decision that lowers an order can follow its claims.pay.
+  if (!has_caught_up_())
+    return Next::retry("the node has not caught up", services_.clock() + kCatchUpMs);
   const LocalStore& store = services_.store;
   TRY(const auto rebuilt, store.get(kRebuiltPayments, id));
   if (!rebuilt) return Next::done();

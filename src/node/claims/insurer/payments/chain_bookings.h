@@ -18,7 +18,7 @@ Result<void> book_repayments(const Services& services, const ClaimId& id, std::u
 class ChainBookings {
  public:
   /// `services` outlives this object.
-  explicit ChainBookings(const Services& services);
+  ChainBookings(const Services& services, std::function<bool()> has_caught_up);
 
   void on_event(const ledger::Event& event) const;
   /// For PaymentOutbox::Config::on_rebuilt.
@@ -30,6 +30,7 @@ class ChainBookings {
   Result<Next> book_rebuilt(const Hash& id) const;
 
   const Services& services_;
+  const std::function<bool()> has_caught_up_;
   Controller<ClaimId> repayments_;
   Controller<Hash> rebuilt_;
 };

@@ -25,7 +25,7 @@ constexpr std::size_t kChecksAtOnce = 128;
 /// Pauses end on multiples of this, so that one pass serves many orders.
 constexpr std::uint64_t kPaymentPassMs = 500;
 
-/// The order that follows a transfer that came back. No instruction has its id yet.
+/// The order that follows a transfer that came back.
 PaymentOrder order_after_return(const PaymentOrder& returned, std::string reason, TimeMs now) {
   PaymentOrder out;
   out.instruction = returned.instruction;
@@ -34,7 +34,6 @@ PaymentOrder order_after_return(const PaymentOrder& returned, std::string reason
   out.number = returned.number;
   out.ordered_at = now;
   out.last_reason = std::move(reason);
-  out.answer = PaymentAnswer{PaymentOutcome::refused, "", "", now};
   out.earlier_returns = returned.earlier_returns + 1;
   return out;
 }
@@ -205,6 +204,7 @@ void PaymentOutbox::close(const Hash& id, Changes& changes) {
   if (order.state == PaymentState::paid) order.state = PaymentState::posted;
   changes.put(kPostedPayments, id, order);
   changes.erase(kOpenPayments, id);
+  config_.on_return_changed(order.claim);
   open_.erase(id);
 }
 
@@ -390,7 +390,7 @@ Result<void> PaymentOutbox::record_outcome(const Hash& id, const StatedOutcome& 
 }
 
 Result<void> PaymentOutbox::record_return(const Hash& decision, const StatedOutcome& stated,
-                                          std::string reason) {
+                                          std::string reason, TimeMs restored_at) {
   std::unique_lock lock(mutex_);
   TRY(std::vector<PaymentOrder> orders, orders_from(store_, decision));
   if (orders.empty()) return fail(Errc::not_found, "no payment of this decision was ordered here");
@@ -419,6 +419,8 @@ Result<void> PaymentOutbox::record_return(const Hash& decision, const StatedOutc
     changes.put(kPostedPayments, id, order);
   }
   PaymentOrder next = order_after_return(order, std::move(reason), now);
+  if (order.ordered_at > restored_at)
+    next.answer = PaymentAnswer{PaymentOutcome::refused, "", "", now};
   const Hash next_id = next.instruction.decision;
   changes.put(kOpenPayments, next_id, next);
   changes.put(kPaymentsByTime, {newest_first(now), next_id}, Mark());
@@ -426,6 +428,7 @@ Result<void> PaymentOutbox::record_return(const Hash& decision, const StatedOutc
   open_.emplace(next_id, std::move(next));
   due_[next_id] = TimeMs{};
   lock.unlock();
+  config_.on_return_changed(order.claim);
   config_.on_answer();
   return ok();
 }

@@ -96,6 +96,9 @@ class PaymentOutbox {
     std::function<void(std::size_t)> on_held = [](std::size_t) {};
     /// Told the id after rebuild().
     std::function<void(const Hash&)> on_rebuilt = [](const Hash&) {};
+    /// Told when an order that follows a return is made or closed, which the chain does not show.
+    /// It must not call this object.
+    std::function<void(const ClaimId&)> on_return_changed = [](const ClaimId&) {};
   };
   using OnPaid = std::function<void(const PaymentOrder&)>;
   using Clock = std::function<TimeMs()>;
@@ -139,8 +142,10 @@ class PaymentOutbox {
 
   /// Reverses the decision's payment with this reference, and makes the order that follows it. A
   /// repetition changes nothing. Returns: Errc::request_conflict if there is no such payment;
-  /// Errc::busy until it is posted; Errc::not_found.
-  Result<void> record_return(const Hash& decision, const StatedOutcome& stated, std::string reason);
+  /// Errc::busy until it is posted; Errc::not_found. The order that follows one from before
+  /// `restored_at` may have been sent already, and lost with the node's data.
+  Result<void> record_return(const Hash& decision, const StatedOutcome& stated, std::string reason,
+                             TimeMs restored_at = {});
 
   /// Marks an order as posted, so that it is not reported again. Does nothing if it already is.
   /// Returns: Errc::not_found; Errc::bad_argument if it is open.
