@@ -161,6 +161,8 @@ def old_file(net):
     corrects(net, stay(person, "A", {"101": 7000}, **today))
     net.cli(CLERK, *back, "--accept", stopped["fingerprint"], fine=(3,))
     check(totals(net, "A") == [7000], "a late retry undoes no correction")
+    refused, = ask(net, REPORT + "?bill_version=5", stay(person, "A", {"102": 10}, **today))["discharges"]
+    check(codes(refused) == ["invoice_missing"] and insists(net, second)["corrected"], "a refused version does not block the way back")
 
 
 def facts_of_source(net):

@@ -5,17 +5,47 @@ import json
 import pathlib
 import random
 import signal
+import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from claims.bill_gate import CLERK, REPORT, SETTLE, ask, codes, listed, new_person, passes, replacing, states, stay, stays_of, totals, updated
-from support import network
+from claims.bill_gate import CLERK, REPORT, SETTLE, ask, codes, listed, new_person, passes, replacing, states, stay, stays_of, totals, updated, waiting
+from support import evaluators, network
 from support.network import bundles, check
 from support.questions import Questions
 
 TODAY = {"first": (0, "00:01"), "last": (0, "00:02")}
+
+
+def work_of_a_release(net):
+    """The hospital's node runs the last release, and is upgraded with a draft, a queued file and a refused bill."""
+    persons, away = [new_person() for _ in range(6)], ("hospital-b", "insurer-b")
+    first, second = stay(persons[0], "OLD0", {"5101": 900}), replacing(stay(persons[0], "OLD0", {"5102": 800}), "5101")
+    for bundle in (first, second, stay(persons[1], "OLD1", {"5111": 300}, last=(18, "10:00"), interim=True), updated(stay(persons[2], "OLD2", {"5121": 900}), 2),
+                   stay(persons[3], "OLD3", {"5131": 900}, cancelled=True), stay(persons[0], "COPY", {"5103": 790})):
+        ask(net, REPORT, bundle)
+    draft = ask(net, "/v1/drafts", stay(persons[4], "OLD4", {"5141": 400}))["id"]
+    queued, before = stay(persons[5], "OLD5", {"5151": 500}), listed(net)
+    evaluators.stop(net, "hospital-a", *away)
+    net.start("hospital-a")
+    network.wait_for("no quorum", 60, lambda: any("no quorum" in text for text in net.status("hospital-a")["warnings"]))
+    check("keeps the file" in net.post(CLERK, REPORT + "?paid=50000", queued)[1]["message"], "the file is queued")
+    net.kill("hospital-a")
+    net.own_programs.clear()
+    net.start("hospital-a", *away)
+    network.wait_for("the queued file is reported", 90, lambda: ("OLD5", "reported") in states(net))
+    check(net.cli(CLERK, "counter", "show", "OLD5")["paid_fen"] == 500_00, "with its receipt")
+    check(before and listed(net) == before and net.cli(CLERK, "task", "list", "--kind", "check_bill")["tasks"], f"{before} is a task: {listed(net)}")
+    net.cli(CLERK, "stay", "rejected", "--close", "OLD0")
+    check(waiting(net, "OLD4") == [400] and ask(net, f"{SETTLE}?draft_id={draft}", {})["total"] == 400_00, "the draft keeps its id")
+    for bundle in first, stay(persons[3], "OLD3", {"5131": 900}):
+        check(codes(ask(net, REPORT, bundle)["discharges"][0]) == ["earlier_version"], "a cancelled invoice stays cancelled")
+    check(passes(net, second)["repeated"], "the reported version stands")
+    for bundle in stay(persons[1], "OLD1", {"5111": 300, "5112": 70}), updated(stay(persons[2], "OLD2", {"5121": 850}), 1):
+        check(passes(net, bundle)["corrected"], "its invoices and its time still count")
+    check(not listed(net), listed(net))
 
 
 def example_files(net):
@@ -118,8 +148,12 @@ def honest_hospital(net, stays):
 
 def test(make_network, options):
     net = make_network()
+    archive = pathlib.Path(options.data) / "release-dbe27630" / "programs.tar.zst"
+    if network.old_programs_run(archive):
+        subprocess.run(["tar", "--zstd", "-xmf", archive, "-C", net.root], check=True)
+        net.own_programs["hospital-a"] = next(net.root.rglob("baoliand"))
     net.start()
-    for story in example_files, cancelled_second_invoice, crashes:
+    for story in (*([work_of_a_release] if net.own_programs else []), example_files, cancelled_second_invoice, crashes):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
     honest_hospital(net, options.stays)

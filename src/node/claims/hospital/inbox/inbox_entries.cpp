@@ -96,6 +96,15 @@ Result<std::vector<Hash>> named_versions(const Services& services, const StayInb
   TRY(const auto restore, open_restore(services.store));
   const bool is_resent = restore && !restore->is_after(message.arrived);
   std::set<Hash> out;
+  // To go back contradicts also the versions that wait, so a clerk is asked about all of them.
+  const auto is_own = [&](const InboxEntry& one) {
+    return one.takes_part() && one.says.version == entry.says.version;
+  };
+  if (message.options.bill_version && entry.says.bill != inbox.reported &&
+      std::ranges::any_of(inbox.entries, is_own)) {
+    out = inbox.order().newest;
+    if (out.contains(entry.says.version)) out.clear();
+  }
   for (const InboxEntry& one : inbox.entries) {
     const bool is_lost = one.kind == EntryKind::lost && !one.says.is_cancellation();
     if (one.says.bill == inbox.reported && entry.says.bill != inbox.reported &&
