@@ -149,6 +149,8 @@ class DischargeReporter {
   Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges,
                                             const BillRequest& request);
 
+  /// Makes a task of a file of which nothing is taken. Returns: Errc::busy.
+  Result<void> keep_unreadable(const BillRequest& request, const Result<fhir::DischargeFile>& read);
   /// Takes a waiting draft out of the order of versions. Returns: Errc::busy.
   Result<void> discard_draft(const Hash& id, const EncounterId& stay);
   /// Looks at the messages that wait.
@@ -197,7 +199,6 @@ class DischargeReporter {
 
   Result<DischargeReport> handle(Source source);
   Result<void> store_message(const Source& source, const Result<fhir::DischargeFile>& read) const;
-  Result<void> keep_unreadable(const BillRequest& request, const Result<fhir::DischargeFile>& read);
   Result<void> close_message(const Hash& id, const InboxMessage& message) const;
   Result<std::optional<StaffTask>> ask_for_end_mark(const Source& source) const;
   Result<DischargeReport> resume(const Hash& id, bool only_enters);

@@ -112,7 +112,6 @@ Result<void> DischargeReporter::store_message(const Source& source,
   return ok();
 }
 
-/// For a file at the counter, of which nothing is taken.
 Result<void> DischargeReporter::keep_unreadable(const BillRequest& request,
                                                 const Result<fhir::DischargeFile>& read) {
   const Hash id = message_id(services_, request.file, request.options);

@@ -69,7 +69,10 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
   }
   const auto named = call.http.query.find("draft_id");
   if (named == call.http.query.end()) {
-    TRY(std::optional<std::string> converted, api::converted_body(call));
+    auto read = api::converted_body(call);
+    if (!read && out.is_sent && read.error().code == Errc::bad_json)
+      TRY(call.node.discharges.keep_unreadable(request, read.error()));
+    TRY(std::optional<std::string> converted, std::move(read));
     if (!converted) return out;
     out.text = std::make_shared<const std::string>(*std::move(converted));
     request.file = *out.text;

@@ -20,7 +20,6 @@ namespace {
 /// Whether a report of the file would send another bill, as it ignores a pre-settlement.
 Result<bool> is_estimate(const ApiCall& call, BillFile file) {
   TagScope tags(call.services);
-  file.is_sent = true;
   TRY(const fhir::Discharge read, only_bill(call, file, tags, kDraftDaysAhead));
   TagScope final_tags(call.services);
   file.is_sent = false;
@@ -53,7 +52,7 @@ v1::ListedDraft listed_draft(const StayInbox& inbox, const InboxEntry& draft, bo
 
 Result<v1::SendDraft::Out> send_draft(const ApiCall& call, const v1::SendDraft::In&) {
   const Services& services = call.services;
-  TRY(BillFile file, bill_file_of(call, FileUse::preview));
+  TRY(BillFile file, bill_file_of(call, FileUse::report));
   MessageOptions& options = file.request.options;
   options.route = BillRoute::draft;
   TRY(options.is_estimate, is_estimate(call, file));
