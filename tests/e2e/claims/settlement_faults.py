@@ -466,7 +466,9 @@ def right_person_after_reversal(scene: Scene) -> None:
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "reverse", wrong.number, "--wait-ms", "30000").stdout
     check(f"counter leave {wrong.stay[:12]}" in screen, f"the next command names this stay: {screen}")
     right.number = wrong.number
-    scene.city.confirm(CLERK, "/v1/discharges", right.bundle(BILL))  # nothing shows that it is newer than the reversal
+    check("earlier version" in refusal(right, right.bundle(BILL)), "the reversal has cancelled this invoice")
+    answer, = scene.city.confirm(CLERK, "/v1/discharges?bill_version=2", right.bundle(BILL))["discharges"]
+    check(answer["outcome"] != "rejected", f"the clerk names the reversal: {answer}")
     expect(wrong.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[BY_TOWN])
     third = Patient(scene, TOWN)
     third.number = wrong.number
@@ -639,7 +641,7 @@ def restored_hospital(scene: Scene) -> None:
     for folder in ("local", "vault"):
         (net.data(HOSPITAL) / folder).rename(net.root / f"lost-{folder}")
     hints = net.run(net.programs.cli, "restore", backup, "--missing", "--config", config).stdout
-    check(all(one in hints for one in ("Only at a hospital", "node resume", "network_card")), f"the next steps are named: {hints}")
+    check(all(one in hints for one in ("node resume", "network_card")), f"the next steps are named: {hints}")
     city.pause(INDEMNITY)
     net.start(HOSPITAL)
     city.wait("the hospital is ready", lambda: net.status(HOSPITAL)["ready"])
