@@ -53,7 +53,7 @@ Result<void> send_with_faults(Exporter& exporter, const HomeRegions::Locked& loc
                                   refuse(ApiCode::confirmation_needed,
                                          "nothing was sent: the office's preview has faults")));
   call.services.store.commit_later(std::move(answer));  // keep() syncs
-  task.anyway_version = std::exchange(task.rejected_version, 0);
+  task.accepted_version = std::exchange(task.rejected_version, 0);
   exporter.keep(locked, in.stay, task);
   TRY(exporter.exchange(locked, in.stay, sender));
   return ok();

@@ -158,7 +158,7 @@ Result<void> StayExchange::send_bill(std::uint32_t version) {
       task.previewed_version = version;
       return ok();
     }
-    if (!preview->faults.empty() && task.anyway_version != version)
+    if (!preview->faults.empty() && task.accepted_version != version)
       return end_if_rejected(faults_at_home(preview->faults));
     task.policy = HomePolicy::found;
   }

@@ -544,7 +544,7 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
   // The office must not stop the bill for faults that the clerk has accepted.
   const auto keep_task = [&](ExportTask task) {
     const auto reported = contracts::find_encounter(services.state(), outcome.encounter);
-    if (reported && !outcome.faults.empty()) task.anyway_version = reported->payload.version;
+    if (reported && !outcome.faults.empty()) task.accepted_version = reported->payload.version;
     homes_.keep(*bill.locked, outcome.encounter, task);
   };
   if (bill.task && !outcome.faults.empty()) keep_task(*bill.task);

@@ -57,7 +57,7 @@ struct ExportTask {
   TimeMs failed_at{};
   std::string failure{};
   std::uint32_t previewed_version = 0;
-  std::uint32_t anyway_version = 0;
+  std::uint32_t accepted_version = 0;
   TimeMs credited_at{};
   std::optional<ReceiptBasis> basis{};
 
@@ -81,7 +81,7 @@ struct ExportTask {
       FIELD(failed_at, "the end of the last attempt, if it failed"),
       FIELD(failure, at_most(kReasonBytesMax), "its reason"),
       FIELD(previewed_version, "of the bill for which the home had no policy"),
-      FIELD(anyway_version, "a clerk has accepted the faults of this one; 0: none"),
+      FIELD(accepted_version, "a clerk has accepted the faults of this one; 0: none"),
       FIELD(credited_at, "when a split last changed the sum of the credits"),
       FIELD(basis, "of the last receipt, or of an earlier one whose credits are missing"),
   };
