@@ -106,9 +106,10 @@ export function WriteButton({ write, onClick, disabled, class: look = 'main', ch
 /** Without pseudonyms a node still writes what names no person. With a full disk it still withdraws rights. */
 export const canWrite = (reason: string) => ['ok', 'no_keys', 'no_evaluators', 'disk_full'].includes(reason);
 
-export function WriteState({ write, done }: { write: Write; done?: ComponentChildren }) {
+/** `sent` says which of several candidates the request has, if the node stops it. */
+export function WriteState({ write, done, sent }: { write: Write; done?: ComponentChildren; sent?: string }) {
   const { state, error, answer } = write;
-  if (error?.task && answer) return <StoppedRequest problem={error} task={error.task} onAnswer={answer} />;
+  if (error?.task && answer) return <StoppedRequest problem={error} task={error.task} sent={sent} onAnswer={answer} />;
   if (state === 'sending') return <WhySlow />;
   if (state === 'open')
     return (

@@ -14,6 +14,7 @@ import {
   useWrite,
   wordFor,
 } from '../core';
+import { valueWords } from './fact_words';
 import { TextArea } from './fields';
 import { Dialog, Panel } from './layout';
 import { NodeText } from './node_text';
@@ -23,6 +24,11 @@ import { acceptWords, choiceWords, heldWords, kindAdvice, kindWords, todoWords a
 
 export const titleOfTask = ({ kind }: { kind: string }) => wordFor(kindWords, kind);
 
+/** Numbers and names stay as they are. */
+export const TaskLabel = ({ of: { label } }: { of: { label: string } }) => (
+  <span translate={false}>{wordFor(valueWords, label).replace(/ decision (\d+)$/, (_, n) => ` ${words.decision(n)}`)}</span>
+);
+
 const Advice = ({ task }: { task: StaffTask }) => (
   <div>{task.kind in kindAdvice ? wordFor(kindAdvice, task.kind) : <NodeText of={task.summary} />}</div>
 );
@@ -30,17 +36,22 @@ const Advice = ({ task }: { task: StaffTask }) => (
 const labelOf = (kind: string, choice: string) =>
   choice === 'accept' && kind in acceptWords ? wordFor(acceptWords, kind) : wordFor(choiceWords, choice);
 
-type StoppedProps = { problem: Problem; task: StaffTask; onAnswer: (isAccepted: boolean) => void };
+type StoppedProps = { problem: Problem; task: StaffTask; sent?: string; onAnswer: (isAccepted: boolean) => void };
 
 /** WriteState opens it. It is a dialog, so that no field can change between the facts and their acceptance. */
-export function StoppedRequest({ problem, task, onAnswer }: StoppedProps) {
+export function StoppedRequest({ problem, task, sent, onAnswer }: StoppedProps) {
   const mayPass = task.choices.some((choice) => choice !== 'discard');
   return (
     <Dialog title={titleOfTask(task)} onClose={() => onAnswer(false)} wide={candidatesOf(task).length > 0}>
       {problem.code === 'request_conflict' && <Notice tone="warn">{words.factsChanged}</Notice>}
-      {task.label && <b translate={false}>{task.label}</b>}
+      {task.label && (
+        <b>
+          <TaskLabel of={task} />
+        </b>
+      )}
       <Advice task={task} />
       <AllFacts task={task} />
+      {sent && <b>{sent}</b>}
       <div class="row">
         <button type="button" class="button main" onClick={() => onAnswer(false)}>
           {words.notNow}
@@ -90,7 +101,7 @@ export function OpenTask({ task: first, advice, needsNote, onlyShows, onAnswered
       </WriteButton>
     );
   return (
-    <Panel title={titleOfTask(task)} aside={<span translate={false}>{task.label}</span>} padded>
+    <Panel title={titleOfTask(task)} aside={<TaskLabel of={task} />} padded>
       {advice ? <p>{advice}</p> : <Advice task={task} />}
       {isOpen && task.holds.length > 0 && (
         <p class="small warn">{words.holds(listed(task.holds.map((one) => wordFor(heldWords, one))))}</p>

@@ -19,6 +19,7 @@ export const todoWords = defineWords({
   notAccepted: ['未确认，本次未办理。', 'Not confirmed, so this was not done.'],
   answered: ['已办结。', 'The task is answered.'],
   ended: ['该待办已结束。', 'This task has ended.'],
+  decision: (n: string) => [`第 ${n} 次核定`, `decision ${n}`],
   toStay: ['查看本次就诊', 'Open the stay'],
   toClaim: ['查看理赔', 'Open the claim'],
 });
@@ -238,7 +239,7 @@ export const kindAdvice = defineWords({
 
 /** What `accept` does for a kind. */
 export const acceptWords = defineWords({
-  order_unknown: ['以刚发送的账单为准', 'The bill that I sent is right'],
+  order_unknown: ['以所选账单为准', 'The selected bill is right'],
   bill_faults: ['已核实，上报账单', 'I have checked it: report the bill'],
   check_bill: ['已核对，账单无误', 'The reported bill is right'],
   unreadable: ['已处理，无需上报', 'It needs no report'],
@@ -258,7 +259,7 @@ export const choiceWords = defineWords({
   discard: ['作废未上报的账单', 'Discard what is not reported'],
   ask: ['在链上请求会签', 'Ask on the chain'],
   close: ['办结', 'Close the case'],
-  pay_in_full: ['全额付款并办结', 'Pay in full and close'],
+  pay_in_full: ['办结，暂停的付款照付', 'Close, and pay held orders in full'],
   same_person: ['确为同一人', 'It is the same person'],
   send_again: ['重新付款', 'Send it again'],
   grant_stands: ['维持赔付决定', 'The grant stands'],

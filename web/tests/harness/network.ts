@@ -73,6 +73,13 @@ export const net = {
     call('interfaces.console_stories.report_stay', hospital, 7000 + ++lastNumber, person, items, diagnosis),
 };
 
+/** The bundle as a billing system exports it now: the time of its Claim makes it follow the earlier exports. */
+export function updatedNow(bundle: Json): Json {
+  for (const { resource } of bundle.entry)
+    if (resource.resourceType === 'Claim') resource.meta = { ...resource.meta, lastUpdated: new Date().toISOString() };
+  return bundle;
+}
+
 const products = new Map<string, Promise<string>>();
 
 /** The first true value of `probe`. */

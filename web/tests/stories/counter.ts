@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { check, expectError, net, newPage, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, net, newPage, type Page, PHONE, press, see, signIn, story, updatedNow, waitFor } from '../harness';
 
 const CLERK = 'hospital-a-registrar';
 
@@ -178,7 +178,10 @@ story('a clerk checks, reports and corrects a discharge, and the patient reads t
   await page.keyboard.press('/');
   await selectStay(person, 3000);
   await see(page, 'This is a correction');
-  await press(page, /^Correct the bill|^Settle anyway/);
+  expectError(page, /409|422/);
+  await press(page, 'Correct the bill');
+  await press(page, 'The selected bill is right');
+  await press(page, 'I have checked it: report the bill');
   await see(page, 'version 2');
   await page.getByLabel('Item 3').selectOption({ label: 'Class C, outside the catalogue' });
   await press(page, 'Send to the insurer');
@@ -257,7 +260,7 @@ story('a stay that is corrected to another person is not summed twice, and not f
     const bundle = await net.call('support.insured_stays.settled_bundle', 6312, person, [['吻合器', 9000, null]], {
       'basic-pool': 1000,
     });
-    const text = JSON.stringify(bundle, (_, value) =>
+    const text = JSON.stringify(updatedNow(bundle), (_, value) =>
       Array.isArray(value) ? value.filter((one) => !one.url?.endsWith('invoice-payment')) : value,
     );
     return { name: 'stay.json', mimeType: '', buffer: Buffer.from(text) };

@@ -1,6 +1,19 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, type Page, press, saveBy, see, signIn, story, waitFor } from '../harness';
+import {
+  check,
+  expectError,
+  type Json,
+  net,
+  type Page,
+  press,
+  saveBy,
+  see,
+  signIn,
+  story,
+  updatedNow,
+  waitFor,
+} from '../harness';
 
 const CLERK = 'hospital-a-registrar';
 const ADJUSTER = 'insurer-a-adjuster';
@@ -22,7 +35,7 @@ async function insure(person: string, example: string, insurer: string) {
 
 async function selectBill(page: Page, number: number, person: string, items: Json[], funds = {}) {
   const buffer = Buffer.from(
-    JSON.stringify(await net.call('support.insured_stays.settled_bundle', number, person, items, funds)),
+    JSON.stringify(updatedNow(await net.call('support.insured_stays.settled_bundle', number, person, items, funds))),
   );
   await page.locator('input[type=file]').setInputFiles({ name: 'stay.json', mimeType: '', buffer });
 }
@@ -134,7 +147,9 @@ story('an adjuster sees what was corrected, and signs a payout with an overpayme
     ['抗肿瘤药品', 100, 'C', 'XL01EB'],
   ]);
   await counter.getByLabel('Refund by').fill('0');
+  expectError(counter, /409|422/);
   await press(counter, 'Correct the bill');
+  await press(counter, 'The selected bill is right');
   await heading(counter, /1 insurer has not agreed/);
   await row(counter, /decided earlier.*Manual review/).waitFor();
 
@@ -196,7 +211,8 @@ story('a clerk discards the wrong draft; the paid stay is not called settled whi
   await send(900);
   expectError(page, /409|422/);
   await press(page, /^Settle/);
-  await see(page, 'has sent a different bill');
+  await page.getByRole('dialog').getByText('CNY 900.00').first().waitFor();
+  await press(page, 'Not now');
   await press(page, 'Back to the waiting bills');
   await row(page, /00319.*9,000.00.*Conflicts/).click();
   await row(page, /^Patient/).waitFor();
@@ -247,6 +263,9 @@ story('a clerk previews, settles and corrects with calls of the national interfa
   await selectCalls(7, '2304');
   await row(page, /Patient.*24,400.00/).waitFor();
   await enterOn(page, /Correct the bill/);
+  // The hospital's own cashier may have paid back after the 2305.
+  await page.getByLabel('Paid by the patient in all').fill('25,200');
+  await press(page, 'Record the receipt');
   await heading(page, /The patient gets CNY.800.00 back/);
 });
 

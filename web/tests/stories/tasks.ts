@@ -11,10 +11,8 @@ const fileOf = (name: string, text: string) => ({ name, mimeType: '', buffer: Bu
 const totalOf = async (stay: string) => (await net.get(CLERK, `/v1/stays/${stay}`)).total;
 
 /** All bills of a stay have one invoice, and nothing says which is newer. */
-async function billOf(number: number, person: string, yuan: number): Promise<Json> {
-  const bundle = await net.call('support.insured_stays.settled_bundle', number, person, [['自费材料', yuan, 'C']], {});
-  return JSON.parse(JSON.stringify(bundle, (name, value) => (name === 'lastUpdated' ? undefined : value)));
-}
+const billOf = (number: number, person: string, yuan: number): Promise<Json> =>
+  net.call('support.insured_stays.settled_bundle', number, person, [['自费材料', yuan, 'C']], {});
 
 story('a clerk says which bill is the newest; the older one is then superseded, and only its stay leads back to it', async () => {
   const person = net.newPerson();
@@ -51,7 +49,7 @@ story('a clerk says which bill is the newest; the older one is then superseded, 
   await press(page, 'Replace version 2');
   await page.getByRole('dialog', { name: 'Which bill is the newest?' }).waitFor();
   await check(page, 'stopped');
-  await press(page, 'The bill that I sent is right');
+  await press(page, 'The selected bill is right');
   await see(page, 'version 3');
   assert.equal(await totalOf(stay), 2_000_000);
 

@@ -39,7 +39,7 @@ import { BillHead, Faults, faultsOf, type Step, Warnings } from './bill';
 import { draftWords, type SentBill, SentBillActions, SentBills } from './drafts';
 import { FILE_MIB_MAX } from './papers';
 import { type Content, PatientsShare, PreviewNote, Settle, type Settled, sendFile } from './preview';
-import { Superseded } from './reported_bill';
+import { Superseded, selectedText } from './reported_bill';
 import { settleWords } from './settle_words';
 import { Settlement } from './settlement';
 import { Bar, PayerTable } from './shares';
@@ -391,7 +391,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
         <Findings files={files} home={home} only={only} preview={preview} />
         <Panel title={only && dueTitle(Boolean(previewed), isCorrection)} padded>
           {only && <PatientsShare bill={only} preview={previewed} />}
-          <WriteState write={write} />
+          <WriteState write={write} sent={selectedText(only)} />
           {isPending && <p>{regionWords.askFirst}</p>}
           {settles && !isPending && (
             <Settle

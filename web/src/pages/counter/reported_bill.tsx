@@ -26,6 +26,8 @@ export const ReportedBill = ({ split, selected }: { split: Split; selected?: Bil
   />
 );
 
+export const selectedText = (bill?: Bill) => bill && `${settleWords.selectedBill} · ${money(bill.total_fen)}`;
+
 /** The number can also be that of another person's stay. */
 async function reportedFor({ number, person }: Bill) {
   const { stays } = await api.post('/v1/stays/query', { body: { person: { value: person } } });
@@ -92,7 +94,13 @@ export function ReplaceBill({ split, onDone }: { split: Split; onDone: () => voi
       onDone();
     });
   return (
-    <FormAction label={settleWords.replace} confirm={settleWords.confirmReplace(split.bill_version)} needsNoForm act={replace}>
+    <FormAction
+      label={settleWords.replace}
+      confirm={settleWords.confirmReplace(split.bill_version)}
+      needsNoForm
+      sent={selectedText(selected.data?.bill)}
+      act={replace}
+    >
       <p>{settleWords.replaceEffect}</p>
       <ReportedBill split={split} selected={selected.data?.bill} />
       <Loaded of={selected}>{({ bill }) => <BillNames bill={bill} />}</Loaded>

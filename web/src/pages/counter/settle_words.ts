@@ -60,7 +60,7 @@ export const settleWords = defineWords({
     "The stay has a newer bill, so this file is not reported. To go back to it, use “Replace the bill” on the stay's page.",
   ],
   reportedBill: ['已上报的账单', 'Reported bill'],
-  selectedBill: ['所选文件', 'Selected file'],
+  selectedBill: ['所选账单', 'Selected bill'],
   replace: ['替换账单', 'Replace the bill'],
   confirmReplace: (n: number) => [`替换第 ${n} 版账单`, `Replace version ${n}`],
   replaceEffect: [

@@ -56,11 +56,13 @@ type Props = {
   class?: string;
   /** For a correction of the institution's own act. */
   needsNoForm?: boolean;
+  /** As for WriteState. */
+  sent?: string;
   act: (client: Client, form: string) => Promise<unknown>;
   children: ComponentChildren;
 };
 
-function SignedForm({ label, confirm, needsNoForm, act, children, onClose }: Props & { onClose: () => void }) {
+function SignedForm({ label, confirm, needsNoForm, sent, act, children, onClose }: Props & { onClose: () => void }) {
   const [form, setForm] = useState('');
   const write = useWrite();
   return (
@@ -68,7 +70,7 @@ function SignedForm({ label, confirm, needsNoForm, act, children, onClose }: Pro
       <Form onSubmit={() => write.run((client) => act(client, needsNoForm ? '' : formNumber(form)).then(onClose))}>
         {children}
         {!needsNoForm && <TextField label={words.form} hint={words.formHint} value={form} onChange={setForm} />}
-        <WriteState write={write} />
+        <WriteState write={write} sent={sent} />
         <WriteButton write={write}>{confirm}</WriteButton>
       </Form>
     </Dialog>

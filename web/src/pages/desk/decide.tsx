@@ -22,7 +22,7 @@ import { More } from './more';
 import { Questions } from './questions';
 
 /** They can arise between two signatures, so each signer confirms them. */
-const LATE_DOUBTS = ['possible_death', 'death_unchecked', 'facts_elsewhere'];
+const LATE_DOUBTS = ['possible_death', 'facts_elsewhere'];
 
 /** Stops a signature once for each new set of doubts with these codes. */
 function confirmDoubts(

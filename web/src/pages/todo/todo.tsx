@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import { api, countsChanged, link, type PageProps, refreshCounts, type StaffTask, usePages, useReloadOn } from '../../core';
-import { Empty, LinkList, TaskOfId, titleOfTask, todoWords as words } from '../../ui';
+import { Empty, LinkList, TaskLabel, TaskOfId, titleOfTask, todoWords as words } from '../../ui';
 import { useRefresh } from '../administration/parts';
 import { CASE_KINDS, CaseQueue, hasDesk } from '../desk/cases';
 import { ClaimPage } from '../desk/claim_page';
@@ -40,8 +40,8 @@ function Tasks({ id }: { id?: string }) {
       {(row) => (
         <>
           <b>{titleOfTask(row)}</b>
-          <span class="soft small" translate={false}>
-            {row.label}
+          <span class="soft small">
+            <TaskLabel of={row} />
           </span>
         </>
       )}
