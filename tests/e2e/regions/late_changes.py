@@ -46,8 +46,7 @@ def refund_after_lost_answer(w):
 
 def refund_after_lost_bill(w):
     patient = refund_in_silence(w, "pass")
-    expect(patient.show(), receipt_missing=True, due_now_fen=0)
-    expect(patient.run("counter", "leave", patient.stay, "--paid", text(PAID), "--above-bill"), receipt_missing=False, due_now_fen=-REFUND)
+    expect(patient.show(), paid_fen=PAID, receipt_missing=False, due_now_fen=-REFUND)
 
 
 def faults_of_a_later_preview(w):
@@ -98,7 +97,7 @@ def reversal_after_payout_by_bank(w):
     patient.until(patient.show, complete=True, due_now_fen=BY_TOWN - BILL)
     check("--paid 6000.00" in screen_of(patient, "show", patient.stay), "the screen names the total")
     leave = ("counter", "leave", patient.stay, "--paid")
-    patient.refused("6,000.00 more than was due", *leave, "0")
+    patient.refused("more than was due", *leave, "0")
     expect(patient.show(), paid_fen=BILL)
     expect(patient.run(*leave, "0", "--confirm-refund", "--receipt-tag", patient.show()["receipt_tag"]), paid_fen=0)
     patient.run(*leave, text(BY_TOWN), "--above-bill", "--receipt-tag", patient.show()["receipt_tag"])

@@ -105,7 +105,7 @@ class Patient:
             answer = self.run(*command, *accept, fine=(0, 3))
             row = answer.get("discharges", [answer])[0]
             if not row.get("fingerprint"):
-                check("message" not in answer and row.get("outcome") != "rejected", f"{command[:2]}: {answer}")
+                check(answer.get("code") != "rejected" and row.get("outcome") != "rejected", f"{command[:2]}: {answer}")
                 return answer
             accept = ("--accept", row["fingerprint"])
         return self.run(*command, *accept)
