@@ -331,7 +331,6 @@ def death_lost_in_restore(one: Patient) -> None:
     city.wait("the death opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
     restore(city, SECOND, backup)
     city.wait("the payer fetches the death again", lambda: "possible_death" in one.cases(SECOND, claim))
-    city.net.resume(SECOND)
     one.review(SECOND, 6, doubt="may have died")
 
 
