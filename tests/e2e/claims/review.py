@@ -84,8 +84,8 @@ def refuse_to_pay_nothing(net):
     wait(net, claim, "waiting_paper")
     net.cli(ADJUSTER, "claim", "to-person", claim)
     accept = ["claim", "review", claim, "--verdict", "accept", "--reason", "a letter says so"]
-    refused = net.cli(ADJUSTER, *accept, fine=(1, 2))
-    network.check("0.00" in refused["message"] and state(net, claim) == "in_review", f"nothing is signed: {refused}")
+    refused = net.cli(ADJUSTER, *accept, network.ACCEPT, fine=(1, 2, 3))
+    network.check("would pay 0.00" in refused["message"] and state(net, claim) == "in_review", f"nothing is signed: {refused}")
     net.cli(ADJUSTER, *accept, "--pay-nothing", network.ACCEPT)
     network.check(payable(net, claim) == [0], "who wants it may decide it so")
 

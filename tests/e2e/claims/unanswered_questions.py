@@ -75,12 +75,13 @@ def settlement_of_a_reported_bill(city: City) -> None:
     bundle = stay(3, [item("drug", 20000)])
     city.ask(CLERK, "/v1/discharges", bundle)
     answer = city.ask(CLERK, "/v1/counter/settle", bundle)
-    check(answer["receipt_missing"] and "no payment is recorded" in answer["message"], answer)
-    check(answer["stay"] in [one["id"] for one in city.net.cli(CLERK, "counter", "show")["stays"]], "the stay is an open point")
+    check(answer["paid_is_assumed"] and (answer["paid_fen"], answer["due_now_fen"], answer["at_counter"]) == (0, 0, False), answer)
+    shown = city.net.run(city.net.programs.cli, "--profile", city.net.profile(CLERK), "counter", "show", answer["stay"]).stdout
+    check("no payment is recorded" in shown or "尚未登记收款" in shown, shown)
     refusal = city.net.cli(CLERK, "counter", "leave", answer["stay"], fine=(1, 2, 3))
     check("does not know what is due" in refusal["message"], refusal)
     left = city.net.cli(CLERK, "counter", "leave", answer["stay"], "--paid=20000.00")
-    check((left["receipt_missing"], left["due_now_fen"]) == (False, 0), left)
+    check((left["paid_is_assumed"], left["due_now_fen"]) == (False, 0), left)
 
 
 def policy_of(city: City, person: int) -> str:

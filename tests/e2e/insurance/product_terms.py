@@ -214,7 +214,7 @@ def review_overrules_bureau(scene: Scene) -> None:
     later.leave()
     told = [one["text_en"] for one in later.options()["doubts"] if one["code"] == "history_ruled"]
     check(len(told) == 1 and stay.claim[:8] in told[0] and "was not treated" in told[0], f"the desk names the ruling: {told}")
-    refused = later.review("--reason", "已核对", fine=(1, 2, 3))["message"]
+    refused = str(later.review("--reason", "已核对", fine=(1, 2, 3)))
     check(f"{stay.claim[:8]} of this person, adjusters ruled --pre-existing no" in refused, f"the bureau's answer is not used: {refused}")
     later.review("--reason", "沿用复核结论", "--pre-existing", "no")
     later.payer(pays_fen=70_000)
@@ -233,7 +233,7 @@ def silent_bureau(scene: Scene) -> None:
     stay.payer("no_answer")
     scene.pass_days(2)
     stay.payer("person_decides")
-    check("--pre-existing" in stay.review("--reason", "已核对", fine=(1, 2, 3))["message"], "the adjuster must answer")
+    check("--pre-existing" in str(stay.review("--reason", "已核对", fine=(1, 2, 3))), "the adjuster must answer")
     stay.review("--reason", "病历记载两年前已确诊", "--pre-existing", "yes")
     stay.payer(pays_fen=500_000, by_bank_fen=500_000)
     # The bureau would say no.
