@@ -47,6 +47,13 @@ std::vector<Discharge> read_all(const std::vector<std::filesystem::path>& files,
   return out;
 }
 
+/// One of the patients dies in his stay.
+std::vector<Problem> problems_besides_death(const ClaimPayload& bill) {
+  std::vector<Problem> out = further_problems(bill);
+  std::erase_if(out, [](const Problem& one) { return one.code == ProblemCode::possible_death; });
+  return out;
+}
+
 }  // namespace
 
 TEST_CASE(
@@ -60,7 +67,8 @@ TEST_CASE(
   int only_75 = 0;
   for (const Discharge& discharge : discharges) {
     const ClaimPayload& p = discharge.payload;
-    CHECK(further_problems(p) == std::vector<Problem>{{ProblemCode::items_total_mismatch, 7500}});
+    CHECK(problems_besides_death(p) ==
+          std::vector<Problem>{{ProblemCode::items_total_mismatch, 7500}});
     REQUIRE(p.invoices.size() == 1);
     const bool no_amounts = std::none_of(p.items.begin(), p.items.end(),
                                          [](const Item& item) { return item.amount.has_value(); });
@@ -70,6 +78,9 @@ TEST_CASE(
     CHECK(contracts::decode_bill(contracts::encode_bill(p)).has_value());
   }
   CHECK(only_75 == 7);
+  CHECK(std::ranges::count_if(discharges, [](const Discharge& one) {
+          return problems_besides_death(one.payload) != further_problems(one.payload);
+        }) == 1);
 }
 
 TEST_CASE("synthea: with the base cost item every discharge adds up", "[gateway][synthea]") {
@@ -79,7 +90,8 @@ TEST_CASE("synthea: with the base cost item every discharge adds up", "[gateway]
   REQUIRE(discharges.size() == 12);
   for (const Discharge& discharge : discharges) {
     const ClaimPayload& p = discharge.payload;
-    CHECK(further_problems(p) == std::vector<Problem>{{ProblemCode::base_cost_item_added, 7500}});
+    CHECK(problems_besides_death(p) ==
+          std::vector<Problem>{{ProblemCode::base_cost_item_added, 7500}});
     std::uint64_t sum = 0;
     for (const Item& item : p.items) sum += item.amount.value_or(0);
     CHECK(sum == p.invoices.at(0).total);
