@@ -70,9 +70,10 @@ def test(make, _options):
     check(left.get("receipt_missing"), f"no amount is recorded that the clerk has not seen: {left}")
 
     net.cli(CLERK, "counter", "leave", second["stay"], "--paid=3000.00")
-    net.cli(CLERK, "discharge", bill_file(net, "999999198001010070", 3000.0), network.ACCEPT)
-    third, = (one for one in net.cli(CLERK, "counter", "show")["stays"] if not one["reversed"])
-    check(third["receipt_missing"], f"no receipt is assumed for a patient who has paid under another number: {third}")
+    moved, = net.cli(CLERK, "discharge", bill_file(net, "999999198001010070", 3000.0), network.ACCEPT)["discharges"]
+    third = net.cli(CLERK, "counter", "show", moved["encounter"])
+    check((third["paid_fen"], third["due_now_fen"]) == (0, 0) and not net.cli(CLERK, "journal", "list", "--stay", third["stay"])["entries"],
+          f"nothing is assumed of a patient who has paid under another number, or asked again: {third}")
 
 
 if __name__ == "__main__":

@@ -99,7 +99,10 @@ def refused_report(w, refused, person=UNFILED, files=4):
     file = w.net.root / "refused.json"
     file.write_text(json.dumps(stays[1]))
     before = w.files("hospital-a")
-    answer = w.net.cli("hospital-a-registrar", "discharge", file, network.ACCEPT, fine=(3,))
+    send = ("hospital-a-registrar", "discharge", file)
+    answer, = w.net.cli(*send, fine=(3,))["discharges"]
+    if answer["code"] != "invoice_already_reported":  # to accept that one too would be a second report
+        answer, = w.net.cli(*send, "--accept", answer["fingerprint"], fine=(3,))["discharges"]
     left = w.files("hospital-a") - before
     check(len(left) == files, f"a bill and its source, with their keys: {left}, {answer}")
     return left
