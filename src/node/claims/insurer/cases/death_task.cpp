@@ -5,7 +5,6 @@
 #include "node/claims/common/judged_days.h"
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/payee.h"
-#include "node/claims/insurer/payments/stored_orders.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/store/case_answers.h"
