@@ -8,6 +8,7 @@
 #include "node/lab/doubts.h"
 #include "node/lab/published.h"
 #include "node/runtime/scheduling/controller.h"
+#include "node/runtime/store/local_store.h"
 
 namespace baolian::node {
 

@@ -637,8 +637,9 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
   const auto is_withdrawn = [](const auto& one) {
     return one.claim.phase == contracts::ClaimPhase::withdrawn;
   };
-  if (sent && std::ranges::any_of(claims::claims_of_stay(call.services.state(), outcome.encounter),
-                                  is_withdrawn)) {
+  if (sent &&
+      std::ranges::any_of(contracts::claims_of_stay(call.services.state(), outcome.encounter),
+                          is_withdrawn)) {
     add_to_message(message,
                    "a claim of this stay was withdrawn, and is filed again only if the patient "
                    "consents for this stay");
