@@ -113,7 +113,10 @@ class Stay:
         return found
 
     def leave(self) -> Json:
-        return self.city.ask(CLERK, f"/v1/stays/{self.id}/leave", {})
+        """The patient pays what is due."""
+        split = self.split()
+        total = split["paid_fen"] + split["due_now_fen"]
+        return self.city.ask(CLERK, f"/v1/stays/{self.id}/leave", {"paid_out_fen" if total < 0 else "paid_fen": abs(total)})
 
     def review(self, *options: Any, by: str = ADJUSTER, fine: tuple[int, ...] = (0,)) -> Json:
         self.city.wait("the claim is in review", lambda: self.city.claim(INSURER, self.claim).get("state") == "in_review")
