@@ -289,7 +289,7 @@ def restored_hospital(w):
     backup, patient = back_up(w.away, A), Patient(w, TOWN)
     patient.settle_and_leave()
     check("stay send" in restore(w.away, A, backup), "restore says that tasks are lost")
-    patient.until(patient.show, office="answered", to_hospital_fen=[BY_TOWN], paid_fen=BILL - BY_TOWN, due_now_fen=0)
+    patient.until(patient.show, office="answered", to_hospital_fen=[BY_TOWN], paid_fen=0, receipt_missing=True, due_now_fen=0)
     insure_locally(w, patient)
     patient.discharge(SMALLER)
     # The receipt is lost, and the office's word alone must not open the till.
