@@ -165,7 +165,11 @@ def end_open_claims(net):
             wait_for(f"claim {claim} moves on", 90, lambda: is_in("in_review", *ENDED))
             if is_in("in_review"):
                 rule_on(net, insurer, claim)
-            wait_for(f"claim {claim} ends", 90, lambda: is_in(*ENDED))
+
+            def awaits_heir(insurer=insurer, claim=claim):
+                return any(one.get("held") in ("payee_dead", "possible_death") for key, one in orders(net, [insurer]).items() if key[0] == claim)
+
+            wait_for(f"claim {claim} ends, or its order waits for an heir", 90, lambda: is_in(*ENDED) or awaits_heir())
 
 
 def pay_no_order_twice(net, before, known):
