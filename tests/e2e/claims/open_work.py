@@ -87,7 +87,7 @@ def keep_order_of_payers(city: City, splits: dict[str, Json]) -> None:
         check(payer_order.order(preview) == payer_order.order(split), f"a correction keeps the order: {preview}")
     text = city.net.run(city.net.programs.cli, "--profile", city.net.profile(CLERK), "counter", "show", split["stay"]).stdout
     check("equal ranks" in text, text)
-    answer = city.ask(CLERK, "/v1/discharges?anyway=1", corrected)
+    answer = city.confirm(CLERK, "/v1/discharges", corrected)
     check("equal ranks" in answer["discharges"][0]["message"], answer)
 
 

@@ -422,7 +422,7 @@ def verdict_before_death(scene):
     first = scene.net.cli(ADJUSTER, "claim", "review", claim, "--reason", "属于保障范围")
     check(first["outcome"] == "another_person_must_sign", first)
     scene.by_officer("end", "--person-file", scene.file(dead), "--reason", "death", "--last-day", "2027-01-09", "--form", "S-19")
-    second = scene.net.cli(f"{INSURER}-reviewer", "claim", "review", claim, "--proposal", scene.file(json.dumps(first)), fine=(1, 2, 3))
+    second = scene.net.cli(f"{INSURER}-reviewer", "claim", "review", claim, "--proposal", scene.file(json.dumps(first)), network.ACCEPT, fine=(1, 2, 3))
     check("last day of cover has changed" in second["message"], f"the verdict is dropped: {second}")
 
 
