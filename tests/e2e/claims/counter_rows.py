@@ -10,7 +10,8 @@ from support import insured_stays, local_rows, network
 from support.network import bundles, check, wait_for
 
 HOSPITAL, CLERK = "hospital-a", "hospital-a-registrar"
-BILL_CONFLICTS, SUPERSEDED, MARKS = 177, 191, (225, 226, 227, 229, 230, 231)
+BILL_CONFLICTS, STAY_INBOXES = 177, 78
+OLD_MARKS = (225, 226, 227)  # of release 0.4, by stay
 
 
 def bill(net, number, yuan=50000, **details):
@@ -67,32 +68,25 @@ def unreadable_split(net):
     net.cli(CLERK, "counter", "leave", stay)
 
 
-def marks(net):
+def marks(net, number=None):
+    """`number`: this stay first gets the marks that release 0.4 left."""
+    stay = number and bytes.fromhex(show(net, number)["stay"])
     with local_rows.of_node(net, HOSPITAL) as rows:
-        check(not rows.keys(SUPERSEDED), "each mark has an owner")
-        return rows.keys(*MARKS)
+        for table in OLD_MARKS if stay else ():
+            rows.put(bytes([table]) + stay + bytes(32), bytes(80))
+        return rows.keys(STAY_INBOXES, *OLD_MARKS)
 
 
 def erasure(w, record, of_erased):
     """The person's other stay keeps its marks."""
-    net, before = w.net, marks(w.net)
-    check({225, 226, 229} <= {key[0] for key in of_erased} & {key[0] for key in before - of_erased}, "both stays have marks")
+    net, before = w.net, marks(w.net, 2)
+    check({STAY_INBOXES, *OLD_MARKS} <= {key[0] for key in of_erased} & {key[0] for key in before - of_erased}, "both stays have marks")
     net.cli(CLERK, "record", "erase", "--person", PAID, "--record", record, "--form", "E-1")
     wait_for("the notice", 30, lambda: all(row["reason"] != "notice" for row in net.cli(CLERK, "audit", "erasure", "--person", PAID)["records"]))
     w.move(4)
     wait_for("the hospital's receipt", 90, lambda: w.answers(PAID, record).get(HOSPITAL) in ("kept", "destroyed"), 0.5)
     after = marks(net)
     check(after == before - of_erased, f"left: {[key[0] for key in after & of_erased]}, lost: {[key[0] for key in before - of_erased - after]}")
-
-
-def marks_of_old_release(net):
-    """Release 0.4 had the same hashes, without their owners."""
-    with local_rows.of_node(net, HOSPITAL) as rows:
-        for key in rows.keys(*MARKS):
-            rows.delete(key)
-            rows.put(bytes([SUPERSEDED]) + key[-32:], bytes(80))
-    answer, = net.cli(CLERK, "discharge", file_of(net, bill(net, 3)), fine=(3,))["discharges"]
-    check("invoice_reversed" in [one["code"] for one in answer["faults"]], answer)
 
 
 def settle_refund(net, number):
@@ -107,12 +101,13 @@ def test(make, _options):
     stated_amounts(net)
     record = reversal(net, 1)
     settle_refund(net, 1)
-    of_first = marks(net)
+    of_first = marks(net, 1)
     unreadable_split(net)
     reversal(net, 2)
     net.cli(CLERK, "discharge", file_of(net, bill(net, 3, cancelled=True)), fine=(3,))  # overtakes its bill
     erasure(w, record, of_first)
-    marks_of_old_release(net)
+    answer, = net.cli(CLERK, "discharge", file_of(net, bill(net, 3)), fine=(3,))["discharges"]
+    check("earlier_version" in [one["code"] for one in answer["faults"]], f"the cancellation outlasts another stay's erasure: {answer}")
 
 
 if __name__ == "__main__":
