@@ -268,7 +268,7 @@ def invoice_after_a_correction(net):
     check(ask("77000001") == (True, 0, ["invoice_already_reported"], True), ask("77000001"))
     discharge("999999197001010033", 20, "77000001")
     check(ask("77000001") == (True, 1, ["invoice_already_reported"], True), f"for another person: {ask('77000001')}")
-    discharge("999999197001010033", 20, "77000002", "--anyway")
+    discharge("999999197001010033", 20, "77000002", network.ACCEPT)
     check(ask("77000001") == (False, 2, ["invoice_already_reported"], True), f"with another invoice: {ask('77000001')}")
     check(ask("77000002") == (True, 0, [], False), ask("77000002"))
     text = said(net, AUDITOR, "audit", "invoice", "--code", code, "--number", "77000001")

@@ -103,7 +103,7 @@ class World:
         file = self.net.root / f"stay-{number}.json"
         file.write_text(json.dumps(self.stay(number, person, **{"diagnosis": (DIAGNOSIS, "gallstones"), **more})),
                         encoding="utf-8")
-        return self.net.cli(REGISTRAR, "discharge", file, "--anyway")["discharges"][0]  # all stays have the planted days
+        return self.net.cli(REGISTRAR, "discharge", file, network.ACCEPT)["discharges"][0]  # all stays have the planted days
 
     def state(self, claim):
         return self.net.cli(ADJUSTER, "claim", "show", claim)["state"]
