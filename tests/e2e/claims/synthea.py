@@ -115,7 +115,7 @@ def name_heir(net):
     task, = network.wait_for("the order waits for an heir", 90, tasks, every=0.5)
     policy = net.cli("insurer-a-adjuster", "claim", "show", task["subject"])["policy"]
     heir = net.root / "heir.txt"
-    heir.write_text("999999198001010018")
+    heir.write_text("999999198001010011")
     net.cli("insurer-a-registrar", "policy", "payee", policy, "--person-file", heir, "--form", "H-1")
     net.cli("insurer-a-adjuster", "policy", "payee", policy, "--person-file", heir)
 
