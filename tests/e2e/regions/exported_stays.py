@@ -15,7 +15,6 @@ from support.network import check
 from support.region_scenes import (A, B, BILL, BY_INDEMNITY, BY_TOWN, BY_TOWN_LATER, FORM, INDEMNITY, SMALLER, TO_HOME, TOWN, Patient, World,
                                    back_up, expect, play, restore)
 from support.regions import AWAY, HOME, OFFICE
-from support.settlement_files import text
 from support.settlement_network import DAY_S, publish_examples
 
 AT_HOME, LOCAL = "hospital-home", "insurer-0"
