@@ -145,6 +145,11 @@ BillConflictKey check_key(const Services& services, const EncounterId& stay,
 
 /// A doubt about facts waits until the chain has its decision, and the stay has a second insurer.
 bool is_dormant(const Services& services, const BillConflictKey& key, const BillConflict& row) {
+  if (row.code == kMissingBillCode) {
+    // An office gets its bills again without the inbox.
+    const auto reported = contracts::find_encounter(services.state(), key.first);
+    return reported && services.store.has(kBills, reported->record_list);
+  }
   if (row.code != kFactsDifferCode) return false;
   const auto payers = contracts::payers_of(services.state(), key.first);
   const auto has_decision = [&](const contracts::ClaimOfStay& one) {
@@ -466,7 +471,7 @@ Result<StayDoubts> doubts_of_stay(const Services& services, const EncounterId& s
   for (const auto& [key, row] : rows) {
     if (row.code == kFactsDifferCode) {
       out.facts_may_differ = out.facts_may_differ || !is_dormant(services, key, row);
-    } else {
+    } else if (!is_dormant(services, key, row)) {
       (row.code == "may_be_older" ? out.may_be_older : out.file_refused) = true;
     }
   }
