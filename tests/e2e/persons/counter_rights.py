@@ -266,7 +266,7 @@ def invoice_after_a_correction(net):
     code = discharge("999999197001010017", 20, "77000001")
     discharge("999999197001010025", 21, "77000001", fine=(3,))
     check(ask("77000001") == (True, 0, ["invoice_already_reported"], True), ask("77000001"))
-    discharge("999999197001010033", 20, "77000001")
+    discharge("999999197001010033", 20, "77000001", network.ACCEPT)
     check(ask("77000001") == (True, 1, ["invoice_already_reported"], True), f"for another person: {ask('77000001')}")
     discharge("999999197001010033", 20, "77000002", network.ACCEPT)
     check(ask("77000001") == (False, 2, ["invoice_already_reported"], True), f"with another invoice: {ask('77000001')}")
