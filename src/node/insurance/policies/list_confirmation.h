@@ -32,8 +32,8 @@ struct UploadedList {
   std::optional<Hash> accept;
   bool is_only_shown = false;
 
-  /// Sets the fingerprint and the heading. Returns: as StaffTasks::confirm(), for an unknown column with content or
-  /// another fingerprint.
+  /// Sets the fingerprint and the heading. Returns: as StaffTasks::confirm(), for an unknown column
+  /// with content or another fingerprint.
   Result<void> confirm(const ApiCall& call, input::ListPreview& preview) const;
 };
 

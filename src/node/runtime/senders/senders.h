@@ -40,8 +40,8 @@ namespace api {
 /// The choices of a request for its file, with those of `given.sender`.
 Result<input::TableChoices> with_sender(const ApiCall& call, input::TableChoices given,
                                         std::string_view file);
-/// The body of a request in UTF-8, according to its parameters `encoding` and `sender`. nullopt: its
-/// reader takes it as it is, since it has no such encoding, or is damaged.
+/// The body of a request in UTF-8, according to its parameters `encoding` and `sender`. nullopt:
+/// its reader takes it as it is, since it has no such encoding, or is damaged.
 Result<std::optional<std::string>> converted_body(const ApiCall& call);
 
 }  // namespace api
