@@ -140,7 +140,7 @@ async function closeMonth(page: Page, claim: string) {
   await button(page, 'Compare with the chain').click();
   await see(page, /The list agrees with the chain.*Both as of block \d/);
   await check(page, 'payments');
-  assert.match(await saved(page, 'Save as CSV'), new RegExp(`${claim},${policy},${reporter_name},Paid,.*,10800.00`));
+  assert.match(await saved(page, 'Save as CSV'), new RegExp(`${claim},${policy},${reporter_name},Paid · test bank,.*,10800.00`));
 
   await page.getByLabel('Month').selectOption({ index: 1 });
   await see(page, 'This browser keeps the filters');

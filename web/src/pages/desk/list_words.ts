@@ -113,7 +113,7 @@ export const listWords = defineWords({
   ],
   whyBack: ['退汇原因（选填）', "The bank's reason (optional)"],
   recordCameBack: ['登记：汇款已退回', 'Record: the transfer came back'],
-  testBank: ['测试账户，无实际资金', 'test bank, no real money'],
+  testBank: ['测试账户，无实际资金', 'test bank'],
   toTask: ['查看待办', 'Open the task'],
   recordPaid: ['登记：银行已付款', 'Record: the bank has paid'],
   recordUnpaid: ['登记：银行未付款', 'Record: the bank has not paid'],
