@@ -233,10 +233,10 @@ def counter_and_accounts(ask, net):
     clerk, file = "hospital-a-registrar", net.root / "bill.json"
     policy = net.enrol(PERSONS[:1], product=net.publish(bundles.product("full-indemnity")))[0]
     ask(clerk, "counter", "cover", "--person", PERSONS[0])
-    for amount in (12000.0, 9000.0):
+    for amount, replaces in ((12000.0, []), (9000.0, ["--bill-version", 1])):
         file.write_text(json.dumps(bundles.stay(1, PERSONS[0], [("surgery", amount, "A")])), encoding="utf-8")
         ask(clerk, "counter", "preview", file)
-        split = ask(clerk, "counter", "settle", file, "--wait-ms", 30000)
+        split = ask(clerk, "counter", "settle", file, "--wait-ms", 30000, *replaces)
         ask(clerk, "counter", "show")
         ask(clerk, "counter", "leave", split["stay"])
     claim, month = split["payers"][0]["claim"], f"{bundles.today():%Y-%m}"
@@ -256,7 +256,7 @@ def collect_version3(net, cli):
     net.start()
     stay, claim = counter_and_accounts(ask, net)
     newer_audits(ask, net, claim)
-    ask("hospital-a-registrar", "counter", "reverse", stay, "--wait-ms", 30000)
+    ask("hospital-a-registrar", "counter", "reverse", stay, "--wait-ms", 30000, "--bill-version", 2)
     ask("bureau-auditor", "audit", "pseudonyms")
     ask("bureau-auditor", "audit", "counter")
     return ask.found

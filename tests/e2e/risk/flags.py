@@ -97,7 +97,7 @@ def check_closing(net, flags):
     net.start("insurer-a")
     after = net.cli(COMPLIANCE, "risk", "list", "--state", "all")
     check((after["flags"], after["rules"]) == (before["flags"], before["rules"]), "kill -9 changes nothing")
-    flagged.report(net, 1, PERSONS[0], "自费药品")
+    flagged.report(net, 1, PERSONS[0], "自费药品", more=["--bill-version", 1])
     wait_for("the correction ends the confirmed mark", 30, lambda: len(listed(net)) == 1)
 
 

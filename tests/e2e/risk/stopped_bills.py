@@ -70,7 +70,7 @@ class Stay:
     def send(self, *items: Json, is_reversal: bool = False) -> Stay:
         self.version += 1
         lines = [] if is_reversal else [*items, item("药品", 500, code="YP1")]
-        split = self.city.settle(self.at, bundle_of(self.facts | {"items": lines}, self.version), anyway=True)
+        split = self.city.settle(self.at, bundle_of(self.facts | {"items": lines}, self.version), anyway=True, bill_version=self.version - 1)
         self.id, self.claims = split["stay"], [one["claim"] for one in split["payers"]]
         self.waits()
         return self
@@ -275,6 +275,7 @@ def crash_and_restore(scene: Scene) -> None:
     shutil.rmtree(net.data(INSURER) / "local")
     net.cli(f"{INSURER}-system", "restore", backup, "--missing", *config)
     city.start(INSURER)
+    net.resume(INSURER)
     check(city.try_to_ask(ADJUSTER, f"/v1/risk/flags/{flag['flag']}")[1], "the backup lacks the newer flag")
     check(city.wait("the stop appears again", lambda: lost.options()["flags"]) == [flag], "as it was")
     decided.closes(old, "confirmed", 82000)

@@ -66,8 +66,8 @@ def test(make, _options):
     network.check(listed == table, f"docs/reference/api.md and the node differ: "
                   f"{[(key, listed.get(key), table.get(key)) for key in listed.keys() | table.keys() if listed.get(key) != table.get(key)]}")
     check_unsigned(net, table)
-    for path in ("/v1/node/resume", "/v1/payments/resume"):
-        table["POST", path] &= {"data_officer"}  # the role of the task `recovering` at a hospital
+    # A hospital's task `recovering` is for its data officers, whom the insurers' name of the route does not admit.
+    table |= {("POST", "/v1/node/resume"): {"data_officer"}, ("POST", "/v1/payments/resume"): {"nobody"}}
     wrong = []
     for role in ROLES:
         profile = anybody if role == "clinician" else enrol(net, role)

@@ -23,11 +23,11 @@ def write_rules(net, name="rules.json", first_kind="needs"):
     return str(net.root / name)
 
 
-def report(net, number, person, item, hospital="hospital-a"):
+def report(net, number, person, item, hospital="hospital-a", more=()):
     """A bill of 20,000 and, as its second item, 1,000. Returns its claim when the program has decided."""
     file = net.root / f"flagged-{number}.json"
     file.write_text(json.dumps(bundles.stay(number, person, [("自费材料", 20000, "C"), (item, 1000, "C")], ("C34.900", "肺恶性肿瘤"))))
-    claim = net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
+    claim = net.cli(f"{hospital}-registrar", "discharge", file, *more)["discharges"][0]["claims"][0]["claim"]
     wait_for("the decision", 60, lambda: net.cli("insurer-a-adjuster", "claim", "show", claim)["state"] in ("in_review", "paid", "closed"), 0.3)
     return claim
 
