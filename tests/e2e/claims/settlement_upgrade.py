@@ -172,12 +172,17 @@ def end_on_its_own_day(rounds: Rounds, person: Person) -> None:
 
 def death_at_first_payer(person: Person) -> None:
     target = (f"{person.node('remainder')}-adjuster", f"/v1/policies/{person.policies['remainder']}")
-    paid = person.city.ask(*target)["paid_fen"]
+
+    def decided() -> int:
+        policy = person.city.ask(*target)
+        return policy["paid_fen"] + policy["unpaid_fen"]
+
+    paid = decided()
     person.end({"policy": "town", "last_day": "2026-02-20"})
     person.city.wait("the higher grant waits", lambda: payer_of(person, "s3", "remainder")["state"] == "person_decides")
     person.city.wait("the open and the paid claim are asked about", lambda: asks_about_death(person, "s3") and asks_about_death(person, "s6"))
     check(not asks_about_death(person, "s2"), "the stay before the death is not")
-    check(person.city.ask(*target)["paid_fen"] == paid, "the second payer pays no more by itself")
+    check(decided() == paid, "the second payer pays no more by itself")
     claim = payer_of(person, "s3", "remainder")["claim"]
     options: tuple[str, str, Json] = (target[0], f"/v1/claims/{claim}/options", {})
     person.city.wait("the options name the doubt", lambda: any(one["code"] == "possible_death" for one in person.city.ask(*options)["doubts"]))
