@@ -173,7 +173,8 @@ class City:
     def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False, bill_version: int | None = None) -> Json:
         """`anyway`: the clerk accepts the bill's faults, and that it is the newest."""
         query = f"wait_ms={wait_ms}" + ("" if refund is None else f"&refund={refund}&confirm_refund=1") + (f"&bill_version={bill_version}" if bill_version else "")
-        return (self.confirm if anyway else self.ask)(f"{reporter}-registrar", f"/v1/counter/settle?{query}", bundle)
+        clerk, target = f"{reporter}-registrar", f"/v1/counter/settle?{query}"
+        return self.confirm(clerk, target, bundle) if anyway else self.ask(clerk, target, bundle)
 
     def claim(self, node: str, claim: str) -> Json:
         """Empty while the node does not have it."""

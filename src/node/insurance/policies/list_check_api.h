@@ -1,0 +1,91 @@
+/// The route that reads an uploaded list (docs/spec/tables.md).
+#pragma once
+
+#include "formats/input/lists/list_reader.h"
+#include "node/insurance/policies/list_confirmation.h"
+#include "node/runtime/senders/senders_api.h"
+#include "node/runtime/tasks/tasks_api.h"
+
+namespace baolian::node::v1 {
+
+struct CheckedListLine {
+  std::uint64_t line = 0;
+  std::vector<std::string> cells = {};
+  std::string person = {};
+  std::optional<std::string> code = {};
+  std::optional<std::string> reason = {};
+  std::optional<std::string> reason_zh = {};
+  std::optional<std::string> guardian = {};
+  std::optional<std::uint64_t> paid_fen = {};
+  std::optional<std::string> died_on = {};
+
+  FIELDS(CheckedListLine){
+      FIELD(line, "of the file, from 1"),
+      FIELD(cells, kAnyLength, "as they were read"),
+      FIELD(person, kAnyLength, "empty: the line is refused"),
+      OMITTED_FIELD(code, "of the reason"),
+      OMITTED_FIELD(reason, "why it is refused, in English"),
+      OMITTED_FIELD(reason_zh, "in Chinese"),
+      OMITTED_FIELD(guardian, "who agreed for a child"),
+      OMITTED_FIELD(paid_fen, "the premium that the line states"),
+      OMITTED_FIELD(died_on, "in a list of deaths"),
+  };
+};
+
+struct NoPeriod {
+  std::optional<std::string> begins_by = {};
+  std::optional<std::string> lasts_until = {};
+
+  FIELDS(NoPeriod){OMITTED_FIELD(begins_by, "never set"), OMITTED_FIELD(lasts_until, "never set")};
+};
+
+struct CheckList {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/lists/check",
+      .summary = "Reads a list of agreements, premiums received or deaths. Stores nothing.",
+      .roles = {Role::data_officer, Role::attestor},
+      .retry = Retry::runs_again,
+  };
+  struct In {
+    std::string_view file_base64 = {};
+    std::optional<std::string> file_name = {};
+    std::string purpose = {};
+    std::optional<std::string> to = {};
+    std::string columns = {};
+    std::string rows = {};
+    std::string sheet = {};
+    std::string encoding = {};
+    std::string sender = {};
+    bool preview = false;
+    std::optional<Hash> accept = {};
+
+    FIELDS(In){
+        INPUT(file_base64, "the list; 2 MiB and 10,000 rows at most", .is_required = true),
+        INPUT(file_name, "its name"),
+        INPUT(purpose, "`agreed`, `received` or `deaths`", .is_required = true),
+        INPUT(to, "for `agreed`: the last day of the consents"),
+        INPUT(columns, "as --columns of baolian consent agreed"),
+        INPUT(rows, "as --rows of that command"),
+        INPUT(sheet, "as --sheet of that command"),
+        SENDER_INPUTS,
+        INPUT(preview, "the caller shows `preview` to a person and asks, so it needs no `accept`"),
+        ACCEPT_INPUT,
+    };
+  };
+  struct Out {
+    std::vector<CheckedListLine> lines = {};
+    NoPeriod period = {};
+    std::vector<std::string> notes = {};
+    input::ListPreview preview = {};
+
+    FIELDS(Out){
+        FIELD(lines, kAnyLength, "about persons"),
+        FIELD(period, "empty: titles are not read for periods"),
+        FIELD(notes, kAnyLength, "columns and rows that were used or left out"),
+        FIELD(preview, "what was read and what was not"),
+    };
+  };
+};
+
+}  // namespace baolian::node::v1
