@@ -117,7 +117,7 @@ Result<void> clear_drafts(const Services& services, const EncounterId& stay, Tim
                           Changes& changes) {
   const auto person = ClaimantIndex(services.store).find(stay);
   if (!person) return ok();
-  TRY(forget_unreported_bills(services, *person, erased_at, changes));
+  TRY(forget_unreported_bills(services, *person, erased_at, changes, /*keeps_cancellations=*/true));
   return ok();
 }
 

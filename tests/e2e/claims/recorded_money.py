@@ -190,7 +190,7 @@ def order_without_cover(net):
     net.cli("bureau-officer", "policy", "approve", file)
     net.cli("insurer-a-registrar", "policy", "send", file)
     stay.order(held="money_kept")
-    wait_for("the year's case", 60, lambda: stay.claim in [one.get("claim") for one in stay.adjuster("claim", "cases")["cases"]], 0.2)
+    wait_for("the year's case", 60, lambda: (stay.claim, "overpayment") in [(one.get("claim"), one["case"]) for one in stay.adjuster("claim", "cases")["cases"]], 0.2)
     close = ("claim", "close-case", stay.claim, "--case", "overpayment", "--reason", "身故在入院之前")
     refusal = stay.adjuster(*close, fine=(1,))["message"]
     check("--pay-in-full" in refusal, f"closing the case would release the money: {refusal}")

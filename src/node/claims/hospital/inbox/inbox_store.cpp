@@ -158,7 +158,8 @@ Result<void> forget_inbox_of_stay(const Services& services, const EncounterId& s
 }
 
 Result<std::uint64_t> forget_unreported_bills(const Services& services, const std::string& person,
-                                              TimeMs until, Changes& changes) {
+                                              TimeMs until, Changes& changes,
+                                              bool keeps_cancellations) {
   TRY(const auto stays,
       services.store.keys_of(kInboxesOfPersons, {inboxes_of_person(services, person)}));
   std::set<std::pair<EncounterId, Hash>> open;
@@ -169,7 +170,8 @@ Result<std::uint64_t> forget_unreported_bills(const Services& services, const st
     std::vector<InboxEntry> kept;
     for (const InboxEntry& one : inbox.entries) {
       const bool is_open = inbox.is_open(one, order);
-      if (one.outline.person != person || one.arrived > until || (is_reported && !is_open)) {
+      if (one.outline.person != person || one.arrived > until || (is_reported && !is_open) ||
+          (keeps_cancellations && one.says.is_cancellation() && !one.is_draft())) {
         kept.push_back(one);
         continue;
       }

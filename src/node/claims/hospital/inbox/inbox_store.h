@@ -218,7 +218,9 @@ void put_stay_inbox(const Services& services, const EncounterId& stay, StayInbox
 Result<void> forget_inbox_of_stay(const Services& services, const EncounterId& stay,
                                   Changes& changes);
 /// The same for the person's messages until then that are not reported. Counts the open ones.
+/// `keeps_cancellations`: without them, a cancelled bill that arrives late would be paid.
 Result<std::uint64_t> forget_unreported_bills(const Services& services, const std::string& person,
-                                              TimeMs until, Changes& changes);
+                                              TimeMs until, Changes& changes,
+                                              bool keeps_cancellations = false);
 
 }  // namespace baolian::node
