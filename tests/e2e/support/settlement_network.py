@@ -26,7 +26,7 @@ from support.settlement_files import Json, fen, fixed_products
 PROGRAMS = ["baoliand", "baolian", "baolian-load"]
 DAY_S = 86_400
 ANSWER_MS = 70_000
-STOPS = ("confirmation_needed", "bill_has_faults", "receipt_above_bill", "refund_differs")
+STOPS = ("confirmation_needed", "bill_has_faults", "receipt_above_bill", "refund_differs", "not those that were accepted")
 CONSENT_TERMS = {"purposes": ["HPAYMT"], "classes": ["bill"]}
 
 
@@ -152,7 +152,7 @@ class City:
     def confirm(self, profile: str, target: str, body: Json) -> Json:
         """As ask(), but a person accepts the facts with which the request stops."""
         asked, sent = target, body
-        for _ in range(2):  # a bill can stop for its order, and then for its faults
+        for _ in range(4):  # a bill can stop for its order and for its faults, and an insurer can change the facts
             answer, error = self.try_to_ask(profile, asked, sent)
             if error is None:
                 rows = answer.get("discharges", [{}])
