@@ -101,7 +101,7 @@ def refused_report(w, refused, person=UNFILED, files=4):
     before = w.files("hospital-a")
     send = ("hospital-a-registrar", "discharge", file)
     answer, = w.net.cli(*send, fine=(3,))["discharges"]
-    if answer["code"] != "invoice_already_reported":  # to accept that one too would be a second report
+    while answer["code"] != "invoice_already_reported":  # to accept that one too would be a second report
         answer, = w.net.cli(*send, "--accept", answer["fingerprint"], fine=(3,))["discharges"]
     left = w.files("hospital-a") - before
     check(len(left) == files, f"a bill and its source, with their keys: {left}, {answer}")
@@ -138,7 +138,9 @@ def prepare(w):
     net.cli("bureau-compliance", "audit", "approve", net.root / "order.json")
     w.unaccepted = refused_report(w, 2) | refused_report(w, 9)  # the chain never gets stay 9
     for amount in (100.0, 120.0):
-        corrected = insured_stays.report(net, 2, UNFILED, [("drug", amount, "A")])
+        file = net.root / "corrected.json"
+        file.write_text(json.dumps(network.bundles.stay(2, UNFILED, [("drug", amount, "A")])))
+        corrected, = net.cli("hospital-a-registrar", "discharge", file, network.ACCEPT)["discharges"]
     net.cli("hospital-a-registrar", "counter", "leave", corrected["encounter"], "--paid", "120.00")  # a debt would hold the erasure
     w.unfiled = next(w.vault("hospital-a").glob("*.2.sealed")).name.split(".")[0]
     before = w.files("hospital-a")
