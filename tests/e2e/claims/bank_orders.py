@@ -190,7 +190,8 @@ def returned_twice(claim):
 
 def repayment(claim):
     claim.report(10000)
-    wait_for("the overpayment", 90, lambda: claim.adjuster("policy", "show", claim.policy).get("year", {}).get("overpayment_fen"), 0.5)
+    wait_for("the overpayment", 90, lambda: claim.adjuster("policy", "show", claim.policy, fine=(0, 3)).get("year", {}).get("overpayment_fen"), 0.5)
+    claim.closed()
     for _ in range(2):
         booking = claim.adjuster("claim", "money-back", claim.id, "--amount", "26000.00", "--reference", "R-1")["decision"]
     claim.adjuster("claim", "cancel-money-back", claim.id, "--decision", booking, "--right-amount", "20000.00", "--reason", "mistyped")
