@@ -199,7 +199,7 @@ def order_without_cover(net):
     check(by_bank(net, stay.person) == 0, "nothing has left")
     alive = ("insurer-a-registrar", "policy", "end", stay.policy, "--reason", "alive", "--form", "S-3", "--output", net.root / "none.json")
     check(net.cli(*alive)["policies"] == [stay.policy], "a mistaken death is taken back")
-    net.cli("bureau-officer", "policy", "approve", alive[-1])
+    net.cli("bureau-officer", "policy", "approve", alive[-1], network.ACCEPT)
     net.cli("insurer-a-registrar", "policy", "send", alive[-1])
     net.cli("insurer-a-registrar", "policy", "send", file, fine=None)
     again = net.cli(*alive[:-1], net.root / "alive-again.json", fine=None)
