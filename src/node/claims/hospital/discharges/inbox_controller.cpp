@@ -186,6 +186,7 @@ Result<Next> DischargeReporter::work_off_inbox() {
     if (needs.has_newest || !message->is_done) due.emplace(!needs.has_newest, message->arrived, id);
   }
   std::vector<Hash> turns;
+  turns.reserve(due.size());
   for (const auto& one : due) turns.push_back(std::get<Hash>(one));
   if (const auto owed = report_due(std::move(turns))) next = *owed;
   next.items = next.is_owed ? std::max<std::size_t>(due.size(), 1) : 0;

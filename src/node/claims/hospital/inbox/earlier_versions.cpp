@@ -85,6 +85,7 @@ void find_cancelled_invoices(const Services& services, const contracts::ClaimPay
 }
 
 /// As earlier releases would have read the bill, with or without the patient's own payments.
+// NOLINTNEXTLINE(performance-unnecessary-value-param): it is changed through `part`
 std::vector<Hash> earlier_readings(contracts::ClaimPayload bill) {
   std::vector<Hash> out;
   for (const auto part :
