@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from claims.bill_gate import CLERK, REPORT, SETTLE, ask, codes, listed, new_person, passes, replacing, states, stay, stays_of, totals, updated, waiting
+from insurance import policy_import
 from support import evaluators, network
 from support.network import bundles, check
 from support.questions import Questions
@@ -108,7 +109,8 @@ def crashes(net):
 
 def honest_messages(serial, chance):
     """The files of one stay as the guide for integrators has them, each with what the patient has paid in all."""
-    person, number, yuan = new_person(), f"H{serial}", chance.randrange(500, 9000)
+    person = policy_import.number(f"{1971 + serial // 500}0101", 1 + serial % 500)
+    number, yuan = f"H{serial}", chance.randrange(500, 9000)
     invoices, out = {}, []
     if chance.random() < 0.15:
         invoices[f"7{serial:05}1"] = 300
