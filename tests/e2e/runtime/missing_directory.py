@@ -38,7 +38,7 @@ def alone(net):
     bill.write_text(json.dumps(network.bundles.stay(1, PERSON, [("surgery", 800.0, "A")])), encoding="utf-8")
     refused = net.cli(f"{NODE}-registrar", "discharge", bill, fine=None)
     check("Nothing was done" in refused.get("message", ""), f"no write: {refused}")
-    check(not list((net.data(NODE) / "unsent-discharges").iterdir()), "no bill is kept")
+    check(not net.cli(f"{NODE}-registrar", "inbox", "list")["messages"], "no bill is kept")
     net.start(*network.NODES[1:])
     check(net.processes.pop(NODE).wait(timeout=90) == 1 and "is new" in net.tail(NODE), net.tail(NODE))
 
