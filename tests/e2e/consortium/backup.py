@@ -6,6 +6,7 @@ import fcntl
 import json
 import pathlib
 import shutil
+import time
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -145,7 +146,9 @@ def lose_store(net, policy, older):
     def shown():
         return net.cli(f"{INSURER}-adjuster", "claim", "show", claim)
 
-    network.wait_for("without the marks, the program decides nothing", 90, lambda: "this node is recovering" in net.tail(INSURER, 200))
+    network.wait_for("the bill is opened", 90, lambda: shown()["state"] == "opened")
+    time.sleep(3)  # longer than the pause between two attempts
+    network.check(shown()["state"] == "opened", "without the marks, the program decides nothing")
     after = backup(net, INSURER, folder="backups-after-the-loss")
     for made, count in ((after, 1), (before, 0)):
         stop(net, INSURER)
