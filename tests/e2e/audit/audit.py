@@ -201,7 +201,7 @@ def ask_about_bill(net, ask, bill):
     shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
     network.check("accesses to bills without a claim, and staff of an authority" in shown, f"and readers of the evidence: {shown}")
 
-    corrected = net.cli("hospital-a-registrar", "discharge", bundle(net, 3, RIGHT))["discharges"][0]
+    corrected = net.cli("hospital-a-registrar", "discharge", bundle(net, 3, RIGHT), network.ACCEPT)["discharges"][0]
     network.check(corrected["corrected"], f"the stay was reported under a wrong number: {corrected}")
     at_hospital = ask.proved("hospital-a-registrar", "person", "--number", RIGHT)
     network.check([row["record"] for row in at_hospital["accesses"]] == [bill, bill],

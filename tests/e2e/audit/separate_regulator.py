@@ -30,7 +30,7 @@ def bill_without_claim(net):
     network.check([row["roles"] for row in answer["accesses"]] == [["clinician"]], f"the phone has the access: {answer}")
     asked = [(row["topic"], "member" in row) for row in answer["questions"]]
     network.check(asked == [("stays", False), ("audit", False), ("audit", False)], f"no ids, and no own look: {answer}")
-    network.check(insured_stays.report(net, 2, "999999197001010025", items)["corrected"], "the stay was another person's")
+    network.check(insured_stays.report(net, 2, "999999197001010025", items, corrects=True)["corrected"], "the stay was another person's")
     answer = phone.ask("accesses")
     network.check(answer["accesses"] == [] and "corrected_stays" in str(answer["left_out"]), f"so the phone hides it: {answer}")
 

@@ -187,6 +187,7 @@ def lose_disk(net, node):
     network.wait_for("the node says that it does not vote", 60,
                      lambda: any("does not vote" in text for text in (net.status(node, quiet=True) or {}).get("warnings", [])))
     net.equal_roots()
+    net.resume(node)
 
 
 def wait_for_others(net):

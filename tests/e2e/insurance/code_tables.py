@@ -85,7 +85,7 @@ def choose(net: Network, number: int, candidate: str, fen: int) -> str:
     shown = [(one["name"], one["payout"]["payable_fen"]) for one in asked["candidates"]]
     check(shown == [("肺恶性肿瘤", 3500_00), ("肺良性肿瘤", 1000_00), ("先天性囊性肺", 0), ("先天性囊性肺", 1000_00)], f"{shown}")
     review = ("claim", "review", claim, "--reason", "已核对病理报告")
-    check("no candidate is chosen" in net.cli(ADJUSTER, *review, fine=(1, 2))["message"], "the benefit is not paid unawares")
+    check("no candidate is chosen" in net.cli(ADJUSTER, *review, fine=(3,))["task"]["facts"][0]["text"], "the benefit is not paid unawares")
     decided = net.cli(ADJUSTER, *review, "--diagnosis", f"{DOUBTFUL}={candidate}", "--pay-nothing")
     check(decided["payable_fen"] == fen and CANDIDATES[candidate] in decided["explanation_zh"], f"{decided}")
     wait_for("the claim is decided", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] != "in_review")

@@ -153,7 +153,7 @@ def check_other_types(net):
     consent = bundles.enrol(net.cli, net.root, "insurer-a", net.institution("insurer-a"), product, [person])["consents"][0]
     insured_stays.report(net, 1, person, [("进口耗材", 9150.0, None)])
     first = newest("claim.needs_paper")
-    insured_stays.report(net, 1, person, [("进口耗材", 9250.0, None)])
+    insured_stays.report(net, 1, person, [("进口耗材", 9250.0, None)], corrects=True)
     second = newest("claim.needs_paper", 2)["claim"]
     check((newest("stay.corrected")["stay"], second) == (first["stay"], first["claim"]), "a correction keeps the claim")
     net.cli("bureau-officer", "claim", "withdraw", second, "--reference", "W-1")

@@ -97,7 +97,7 @@ def reversals(net, other, paid):
     """The wrong person keeps a reversed claim, and the right one gets another."""
     unclear = [("drug", 500.0, None)]
     wrong = claim_in(net, ("opened", "waiting_paper"), 3, unclear)
-    check(report(net, 3, OTHER, unclear)["corrected"], "the stay is given to the right person")
+    check(insured_stays.report(net, 3, OTHER, unclear, corrects=True)["corrected"], "the stay is given to the right person")
     (moved,) = other.rows("claims")
     for claim in (paid, wrong):
         refused(other.send(f"/v1/my/claims/{claim}/letter", {}), 404)

@@ -3,7 +3,7 @@
 import json
 import pathlib
 
-from support.network import bundles
+from support.network import ACCEPT, bundles
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 
@@ -18,12 +18,12 @@ def insure(net, person, product, insurer="insurer-a"):
     net.enrol([person], insurer=insurer, product=product)
 
 
-def report(net, number, person, items, diagnosis=None, hospital="hospital-a"):
-    """Reports a stay of today; its discharge as the hospital's node answers."""
+def report(net, number, person, items, diagnosis=None, hospital="hospital-a", corrects=False):
+    """Reports a stay of today; its discharge as the hospital's node answers. `corrects`: the clerk chooses it over the reported bill."""
     file = net.root / f"stay-{number}.json"
     file.write_text(json.dumps(bundles.stay(number, person, items, diagnosis=diagnosis), ensure_ascii=False),
                     encoding="utf-8")
-    return net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]
+    return net.cli(f"{hospital}-registrar", "discharge", file, *[ACCEPT] * corrects)["discharges"][0]
 
 
 def settled_bundle(_net, number, person, items, funds):

@@ -111,8 +111,12 @@ class City:
         self.net.processes[name].send_signal(signal.SIGCONT)
         self.paused.discard(name)
 
+    def city_of(self, profile: str) -> City:
+        return self
+
     def try_to_ask(self, profile: str, target: str, body: Json | None = None) -> tuple[Any, str | None]:
-        return self.questions.ask(self.net.profile(profile), target, body)
+        city = self.city_of(profile)
+        return city.questions.ask(city.net.profile(profile), target, body)
 
     def ask(self, profile: str, target: str, body: Json | None = None) -> Json:
         answer, error = self.try_to_ask(profile, target, body)
@@ -159,7 +163,7 @@ class City:
                 fingerprint = rows[0].get("fingerprint") if len(rows) == 1 else None
             else:
                 check(any(code in error for code in STOPS), f"{target.split('?')[0]} at {profile}: {error}")
-                status, answer = self.net.post(profile, asked, sent)  # only this answer has the fingerprint
+                status, answer = self.city_of(profile).net.post(profile, asked, sent)  # only this answer has the fingerprint
                 fingerprint = answer.get("fingerprint")
                 check(fingerprint or status == 200, f"{target.split('?')[0]} at {profile}: {error}")
             if not fingerprint:

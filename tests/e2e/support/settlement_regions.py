@@ -5,7 +5,7 @@ import argparse
 import contextlib
 import json
 from pathlib import Path
-from typing import Any, Iterator
+from typing import Iterator
 
 from support import settlement_histories
 from support.network import check
@@ -43,9 +43,8 @@ class Home(City):
         else:
             self.regions.start()
 
-    def try_to_ask(self, profile: str, target: str, body: Json | None = None) -> tuple[Any, str | None]:
-        region = self.regions.home if profile.rpartition("-")[0] in self.nodes else self.regions.away
-        return region.try_to_ask(profile, target, body)
+    def city_of(self, profile: str) -> City:
+        return self.regions.home if profile.rpartition("-")[0] in self.nodes else self.regions.away
 
 
 class RemoteSite(Site):
