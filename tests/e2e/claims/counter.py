@@ -138,7 +138,7 @@ def corrected_name(net, file, printed):
     renamed.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="gb18030")
     draft = counter(net, "send", "--encoding", "GB18030", renamed)
     split = settle(net, draft["id"], "--draft")
-    check((draft["state"], split["patient_name"], split["bill_version"]) == ("reported", new, 2), f"{draft} {split}")
+    check((draft["state"], split["patient_name"], split["bill_version"]) == ("waiting", new, 2), f"{draft} {split}")
     check(settle(net, file)["patient_name"] == new and not stays_named(net, old), "the old file does not undo it")
     has_name(new)
     check(not counter(net, "drafts")["drafts"], "the draft is done")

@@ -76,6 +76,8 @@ def settlement_of_a_reported_bill(city: City) -> None:
     city.ask(CLERK, "/v1/discharges", bundle)
     answer = city.ask(CLERK, "/v1/counter/settle", bundle)
     check(answer["paid_is_assumed"] and (answer["paid_fen"], answer["due_now_fen"], answer["at_counter"]) == (0, 0, False), answer)
+    tasks = city.net.cli(CLERK, "task", "list", "--kind", "receipt_missing")["tasks"]
+    check(answer["receipt_missing"] and answer["stay"] in [one["subject"] for one in tasks], f"the clerk is asked for the total: {tasks}")
     shown = city.net.run(city.net.programs.cli, "--profile", city.net.profile(CLERK), "counter", "show", answer["stay"]).stdout
     check("no payment is recorded" in shown or "尚未登记收款" in shown, shown)
     refusal = city.net.cli(CLERK, "counter", "leave", answer["stay"], fine=(1, 2, 3))

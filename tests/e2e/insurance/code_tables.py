@@ -102,7 +102,7 @@ def test(make: Any, options: argparse.Namespace) -> None:
     net.enrol(PERSONS, product=publish_product(net))
     claims = [choose(net, number, *one) for number, one in enumerate(zip(CANDIDATES, (3500_00, 1000_00, 0)))]
     explain(net)
-    report(net, 0, 1200.0, "counter", "settle")
+    report(net, 0, 1200.0, "counter", "settle", "--bill-version", "1")
     await_review(net, claims[0])
     for claim in claims:
         check(net.cli("insurer-a-compliance", "audit", "payout", claim, "--open")["holds"], "the decision recomputes")

@@ -179,6 +179,10 @@ StayJournal with_stated_money(StayJournal journal, const BilledStay& stay,
   } else if (stay.is_new_version && !message.discharge.calls.empty() && !message.is_of_counter &&
              !stay.money.is_at_counter) {
     book_settlements(journal, stay, message, now);
+  } else if (message.is_of_counter && !stay.money.is_at_counter && !stay.is_relayed &&
+             journal.entries.empty() && !message.discharge.payload.invoices.empty()) {
+    // The bill was reported without its patient, so the clerk is told no amount due.
+    visit.question = ReceiptQuestion::not_booked;
   }
   return journal;
 }
@@ -201,8 +205,7 @@ Result<void> check_stated_money(const Services& services, const EncounterId& sta
 
 Result<void> book_stated_money(const Services& services, const EncounterId& stay,
                                const BillTotals& totals, const MoneyMessage& message) {
-  const bool may_follow_interim = message.counter.is_present && totals.versions.size() > 1;
-  if (!states_money(message) && !may_follow_interim) return ok();
+  if (!states_money(message) && !message.is_of_counter && !message.counter.is_present) return ok();
   const JournalLock locked = lock_stay_journal(stay);
   TRY(const StayJournal before, read_stay_journal(services, stay));
   if (before.has(message.id)) return ok();

@@ -118,15 +118,7 @@ Result<void> DischargeReporter::discard_draft(const Hash& id, const EncounterId&
     TRY(const Locked locked, gate_.lock_number(unlocked.number));
     TRY(StayInbox inbox, stay_inbox(services_, stay));
     // A settlement of the draft that has stopped waits as a message of its own.
-    const VersionOrder order = inbox.order();
-    std::set<Hash> versions;
-    for (const InboxEntry& one : inbox.entries) {
-      if (one.message == id && one.takes_part() && inbox.is_open(one, order))
-        versions.insert(one.says.version);
-    }
-    for (InboxEntry& one : inbox.entries) {
-      if (one.message == id || versions.contains(one.says.version)) one.is_discarded = true;
-    }
+    inbox.discard_open(id);
     // An estimate has stated nothing that must be remembered.
     std::erase_if(inbox.entries, [](const InboxEntry& one) {
       return one.is_discarded && one.kind == EntryKind::estimate;

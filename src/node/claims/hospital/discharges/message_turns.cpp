@@ -108,6 +108,8 @@ Result<void> DischargeReporter::store_message(const Source& source,
   inbound.is_stored = true;
   Changes changes;
   put_message(source.id, inbound.message, source.request.file, changes);
+  if (read && inbound.message.awaits_end_mark())
+    index_waiting_export(services_, source.id, read->discharges, changes);
   services_.store.commit(std::move(changes));
   return ok();
 }

@@ -12,6 +12,7 @@
 #include "formats/fhir/money.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
 #include "node/claims/hospital/inbox/earlier_versions.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/store/restores.h"
 
 namespace baolian::node {
@@ -115,6 +116,18 @@ Result<std::vector<Hash>> named_versions(const Services& services, const StayInb
   return std::vector<Hash>(out.begin(), out.end());
 }
 
+/// The name is no part of a bill, so a draft that only corrects it would count as reported.
+void note_name(const Services& services, const ReportedStays::Place& place,
+               const RepeatedName& file, InboxEntry& entry, StayInbox& inbox) {
+  if (entry.kind == EntryKind::draft && entry.says.bill == inbox.reported && place.earlier) {
+    const auto& reported = place.earlier->state.payload;
+    entry.corrects_name = corrects_name(services, {reported.record, reported.version}, file);
+  }
+  for (InboxEntry& one : inbox.entries) {
+    if (entry.kind == EntryKind::bill && one.patient_name == file.name) one.corrects_name = false;
+  }
+}
+
 /// Any later message ends an estimate. Of equal drafts, the newest has the right name.
 void add_entry(StayInbox& inbox, InboxEntry entry) {
   const VersionOrder before = inbox.order();
@@ -158,6 +171,9 @@ Result<EnteredBill> enter_bill(const Services& services, const ReportedStays::Pl
   InboxEntry entry = new_entry(services, discharge, id, message);
   match_earlier_versions(services, out.stay, discharge, entry.says, inbox);
   out.version = entry.says.version;
+  note_name(services, place,
+            {discharge.patient_name, message.arrived, message.options.bill_version.has_value()},
+            entry, inbox);
   const auto first = std::ranges::find_if(inbox.entries, [&](const InboxEntry& one) {
     return one.message == id && one.says.version == out.version;
   });

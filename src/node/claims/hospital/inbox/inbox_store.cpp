@@ -6,6 +6,7 @@
 #include "contracts/claims/claims.h"
 #include "crypto/hash.h"
 #include "node/runtime/tasks/staff_task.h"
+#include "vault/subject_keys.h"
 
 namespace baolian::node {
 namespace {
@@ -46,6 +47,20 @@ Result<void> forget_in_message(const Services& services, const Hash& id, const E
   return ok();
 }
 
+/// One person cannot be cut out of a file, so a task asks for the export again. Returns whether it
+/// was waiting.
+Result<bool> forget_waiting_export(const Services& services, const Hash& id, TimeMs until,
+                                   Changes& changes) {
+  TRY(auto message, services.store.get(kInboxMessages, id));
+  if (!message || !message->awaits_end_mark() || message->arrived > until) return false;
+  message->is_done = true;
+  message->stays = {
+      {.code = "record_erased",
+       .error = "an erasure has removed this export; send it again without that person"}};
+  put_message(id, *message, "", changes);
+  return true;
+}
+
 }  // namespace
 
 std::uint64_t InboxEntry::total() const {
@@ -65,7 +80,8 @@ VersionOrder StayInbox::order() const {
 InboxState StayInbox::state_of(const InboxEntry& entry, const VersionOrder& order) const {
   if (entry.is_discarded) return InboxState::outdated;
   if (entry.kind == EntryKind::estimate) return InboxState::draft;
-  if (entry.says.bill == reported) return InboxState::reported;
+  if (entry.says.bill == reported)
+    return entry.corrects_name ? InboxState::draft : InboxState::reported;
   if (!order.newest.contains(entry.says.version)) return InboxState::outdated;
   if (entry.kind == EntryKind::draft) return InboxState::draft;
   const bool is_refused = refusal && refusal->bill == entry.says.bill && refusal->awaited.empty();
@@ -94,15 +110,19 @@ void StayInbox::accept(const Hash& chosen) {
   }
 }
 
-void StayInbox::discard_open() {
+void StayInbox::discard_open(const std::optional<Hash>& message) {
   const VersionOrder before = order();
   std::set<Hash> versions;
-  for (const InboxEntry& one : entries) {
-    if (one.takes_part() && is_open(one, before)) versions.insert(one.says.version);
+  for (InboxEntry& one : entries) {
+    if (message ? one.message != *message : !one.takes_part() || !is_open(one, before)) continue;
+    if (one.takes_part() && one.says.bill != reported && is_open(one, before))
+      versions.insert(one.says.version);
+    one.is_discarded = true;
   }
   for (InboxEntry& one : entries) {
     if (versions.contains(one.says.version)) one.is_discarded = true;
   }
+  if (message) return;
   refusal.reset();
   accepted = {};
 }
@@ -145,6 +165,15 @@ void put_stay_inbox(const Services& services, const EncounterId& stay, StayInbox
                         : changes.put(kStayInboxes, stay, inbox);
 }
 
+void index_waiting_export(const Services& services, const Hash& id,
+                          const std::vector<fhir::Discharge>& discharges, Changes& changes) {
+  for (const fhir::Discharge& one : discharges) {
+    const std::string person = vault::normalize_person_id(one.payload.person.value);
+    changes.put(kInboxesOfPersons,
+                {inboxes_of_person(services, person), EncounterId::from(id.view())}, Mark());
+  }
+}
+
 Result<void> forget_inbox_of_stay(const Services& services, const EncounterId& stay,
                                   Changes& changes) {
   TRY(const StayInbox inbox, stay_inbox(services, stay));
@@ -164,7 +193,11 @@ Result<std::uint64_t> forget_unreported_bills(const Services& services, const st
       services.store.keys_of(kInboxesOfPersons, {inboxes_of_person(services, person)}));
   std::set<std::pair<EncounterId, Hash>> open;
   for (const auto& [name, stay] : stays) {
+    TRY(const bool has_waited, forget_waiting_export(services, as_subject(stay), until, changes));
+    if (has_waited) open.emplace(stay, Hash{});
     TRY(StayInbox inbox, stay_inbox(services, stay));
+    if (inbox.entries.empty() && !keeps_cancellations)
+      changes.erase(kInboxesOfPersons, {name, stay});
     const VersionOrder order = inbox.order();
     const bool is_reported = contracts::find_encounter(services.state(), stay).has_value();
     std::vector<InboxEntry> kept;

@@ -120,6 +120,7 @@ struct InboxEntry {
   std::string patient_name = {};
   bool replaces_draft = false;
   bool is_discarded = false;
+  bool corrects_name = false;
 
   bool is_draft() const { return kind == EntryKind::draft || kind == EntryKind::estimate; }
   bool takes_part() const { return kind != EntryKind::estimate && !is_discarded; }
@@ -135,6 +136,7 @@ struct InboxEntry {
       FIELD(patient_name, at_most(1024), "of a draft"),
       FIELD(replaces_draft, "it took the place of a waiting draft"),
       FIELD(is_discarded, "a person has removed it"),
+      FIELD(corrects_name, "a draft of the reported bill that no clerk has settled"),
   };
 };
 
@@ -175,8 +177,8 @@ struct StayInbox {
   const InboxEntry* entry_of(const Hash& message, const Hash& of_version) const;
   /// The version follows all others, and what they have stated lapses.
   void accept(const Hash& chosen);
-  /// Removes the open bills and drafts from the order.
-  void discard_open();
+  /// Removes the open bills and drafts from the order: all, or the message's with their repetitions.
+  void discard_open(const std::optional<Hash>& message = std::nullopt);
 
   FIELDS(StayInbox){
       FIELD(number, at_most(kStatedMax), "of the stay, as written"),
@@ -197,7 +199,8 @@ inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kInboxArrivals{77, "inbox_
 inline constexpr Table<EncounterId, StayInbox> kStayInboxes{78, "stay_inboxes", TableClass::work};
 /// The stays with a draft, a bill that waits, or versions without an order.
 inline constexpr Table<EncounterId, Mark> kOpenInboxes{79, "open_inboxes", TableClass::work};
-/// By a keyed hash of the person, so that an erasure finds stays that were never reported.
+/// By a keyed hash of the person, so that an erasure finds stays that were never reported. For a
+/// message that waits for its end mark, the second part is its id.
 inline constexpr Table<std::pair<Salt, EncounterId>, Mark> kInboxesOfPersons{
     92, "inboxes_of_persons", TableClass::work};
 
@@ -214,6 +217,9 @@ Result<StayInbox> stay_inbox(const Services& services, const EncounterId& stay);
 void put_stay_inbox(const Services& services, const EncounterId& stay, StayInbox inbox,
                     Changes& changes);
 
+/// So that an erasure finds a message whose stays are not entered yet.
+void index_waiting_export(const Services& services, const Hash& id,
+                          const std::vector<fhir::Discharge>& discharges, Changes& changes);
 /// For an erasure: the stay's statements, and the bytes and its number in each of its messages.
 Result<void> forget_inbox_of_stay(const Services& services, const EncounterId& stay,
                                   Changes& changes);
