@@ -158,7 +158,13 @@ class StayFinder {
     for (Stay& stay : found_.stays) check_charged_once(stay);
     find_reversed();
     refuse_partial_bills();
-    for (const Stay& stay : found_.stays) {
+    for (Stay& stay : found_.stays) {
+      if (stay.progress == Progress::cancelled && !stay.claims.empty()) {
+        stay.refuse(
+            invalid_at(stay.encounter->place(), "an Encounter with status " +
+                                                    shown_code(facts_of(*stay.encounter)->status) +
+                                                    " has a valid bill; cancel both, or neither"));
+      }
       if (stay.progress == Progress::finished || is_reported(stay)) continue;
       count_unfinished(*facts_of(*stay.encounter));
     }
@@ -169,9 +175,8 @@ class StayFinder {
 
  private:
   static bool is_reported(const Stay& stay) {
-    if (stay.is_reversed) return true;
+    if (stay.is_reversed || !stay.claims.empty()) return true;
     if (stay.progress == Progress::cancelled) return false;
-    if (!stay.claims.empty()) return true;
     if (stay.kind == ReportKind::pharmacy_sale) return stay.refused.has_value();
     // A contained Encounter may only describe where something else took place.
     return stay.progress == Progress::finished && !stay.encounter->is_contained;

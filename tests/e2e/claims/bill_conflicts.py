@@ -73,8 +73,25 @@ def repaired_files(net):
     bundles.resources(damaged, "Claim")[0]["total"]["value"] = 700.005
     check(net.post(PROGRAM, REPORT, damaged)[0] == 400, "unread")
     expect(net, "F", "bad_amount")
+    check(not faults(net, updated(stay(person, "F", {"71": 800}), 1.5)), "an older correction comes late")
+    expect(net, "F", "bad_amount")
     check(not faults(net, correction), "the repaired file")
     expect(net, "F")
+    bundles.resources(correction, "Encounter")[0]["status"] = "entered-in-error"
+    faults(net, file_of(correction, stay(new_person(), "F2", {"72": 50})))
+    expect(net, "F", "fhir_invalid")
+    close(net)
+
+
+def reissued_invoices(net):
+    person = new_person()
+    first, second = updated(stay(person, "V", {"731": 900}), 3), updated(stay(person, "V", {"732": 800}), 2)
+    check([faults(net, one) for one in (first, second)] == [[], UNKNOWN], "the new invoice may be a further one")
+    faults(net, updated(stay(person, "V", {"731": 900}, cancelled=True), 1))
+    network.wait_for("the new invoice stands after the old one is cancelled", 30, lambda: totals(net, "V") == [800])
+    net.cli(CLERK, "counter", "reverse", "V", "--bill-version", 2)
+    check(faults(net, updated(stay(person, "V", {"732": 700}))) == UNKNOWN, "a reversal outdates no bill that the clerk has not seen")
+    close(net)
 
 
 def files_without_stay(net):
@@ -112,6 +129,12 @@ def end_marks(net):
     task, = net.cli(CLERK, "task", "list", "--kind", "end_mark_missing")["tasks"]
     net.cli(CLERK, "task", "answer", task["id"], "--accept", net.cli(CLERK, "task", "show", task["id"])["fingerprint"], "--choice", "accept")
     network.wait_for("the accepted export is reported", 30, lambda: stays_of(net, "CUT2"))
+    person = new_person()
+    faults(net, stay(person, "CUT4", {"881005": 70}))
+    send_file(net, b"".join(lines(stay(person, "CUT4", {"881005": 60}))))
+    expect(net, "CUT4", "end_mark_missing")
+    close(net)
+    expect(net, "CUT4")
     send_file(net, b"".join(lines(stay(person := new_person(), "CUT3", {"881004": 70}))))
     check(net.cli(CLERK, "record", "erase", "--person", person, "--form", "E-1")["drafts"] == 1, "an erasure finds the waiting export")
     task, = net.cli(CLERK, "task", "list", "--kind", "unreadable")["tasks"]
@@ -202,7 +225,7 @@ def test(make_network, _):
     net = make_network()
     net.start()
     enrol_program(net, PROGRAM)
-    for story in (unread_files, repaired_files, files_without_stay, end_marks, terminals, trusted_times, lost_bills, old_drafts):
+    for story in (unread_files, repaired_files, reissued_invoices, files_without_stay, end_marks, terminals, trusted_times, lost_bills, old_drafts):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

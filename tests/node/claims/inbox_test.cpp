@@ -138,6 +138,16 @@ TEST_CASE("without the network only the correction of a bill is reported", "[nod
   CHECK(hospital.stored_files() == 0);
 }
 
+TEST_CASE("a waiting correction shows that the reported bill is not to be paid", "[node][inbox]") {
+  Hospital hospital;
+  const EncounterId stay = hospital.report({.invoice = "1"}).encounter;
+  CHECK_FALSE(has_newer_bill(hospital.services(), stay).value());
+  hospital.queue(Bill{.invoice = "2", .amount = 90, .replaces = "1"}.text());
+  CHECK(has_newer_bill(hospital.services(), stay).value());
+  hospital.send_kept_files();
+  CHECK_FALSE(has_newer_bill(hospital.services(), stay).value());
+}
+
 TEST_CASE("a truncated file is one task, and holds no other stay", "[node][inbox]") {
   Hospital hospital;
   const Hash stay = as_subject(hospital.report({}).encounter);

@@ -79,6 +79,10 @@ TEST_CASE("only further calls order two files of national calls", "[node][inbox]
   cancelled.calls = {"2304 1", "2305 1"};
   again.calls = {"2304 1", "2304 2", "2305 1"};
   CHECK(newest_among({first, cancelled, again}) == 2);
+  BillStatement reversal = stating("", "A", "by a clerk"), other = stating("B", "A");
+  reversal.named = {first.version};
+  other.calls = again.calls;
+  CHECK(newest_among({first, reversal, other}) == 2);
   CHECK(newest_among({stating("A"), cancelled}) == -1);
   cancelled.calls = {"2305 1"};
   CHECK(newest_among({first, cancelled}) == -1);
@@ -91,6 +95,29 @@ TEST_CASE("times count only between the files of one sender", "[node][inbox]") {
   CHECK(newest_among({sent_at(old, 1, 0), sent_at(next, 1, 20)}) == -1);
   CHECK(newest_among({sent_at(old, 1, 10), sent_at(next, 1, 20), sent_at(old, 1, 30)}) == 0);
   CHECK(newest_among({sent_at(old, 1, 20), sent_at(stating("B", "A"), 1, 10)}) == -1);
+}
+
+TEST_CASE("a time passes over no invoice that nobody has cancelled", "[node][inbox]") {
+  const BillStatement old = sent_at(stating("A"), 1, 1), next = sent_at(stating("B"), 1, 5);
+  CHECK(newest_among({old, next}) == -1);
+  for (const std::uint64_t cancelled_at : {3U, 6U}) {
+    const BillStatement cancellation = sent_at(stating("", "A"), 1, cancelled_at);
+    CHECK(newest_among({old, next, cancellation}) == 1);
+    CHECK(newest_among({old, sent_at(stating("B", "A"), 1, 5), cancellation}) == 1);
+  }
+  CHECK(newest_among({old, next, sent_at(stating("", "B"), 1, 6)}) == -1);
+  CHECK(newest_among({sent_at(stating("AB"), 1, 1), sent_at(stating("", "B"), 1, 6)}) == -1);
+  CHECK(newest_among(
+            {old, next, sent_at(stating("", "A"), 1, 6), sent_at(stating("", "B"), 1, 7)}) > 1);
+}
+
+TEST_CASE("a bill that first comes after a larger one may leave an invoice out", "[node][inbox]") {
+  BillStatement whole = sent_at(stating("AB"), 1, 2), part = sent_at(stating("A"), 1, 1);
+  part.first_seen = TimeMs{9};
+  CHECK(newest_among({whole, part}) == -1);
+  CHECK(newest_among({whole, part, stating("A", "B")}) == 1);
+  part.is_interim = true;
+  CHECK(newest_among({whole, part}) == 0);
 }
 
 TEST_CASE("what a rejected version has stated lapses", "[node][inbox]") {

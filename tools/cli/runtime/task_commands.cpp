@@ -44,13 +44,15 @@ std::string task_text(const json& task) {
                      listed(task.at("holds"), "nothing"));
 }
 
+bool needs_choice(const json& task) { return task.at("choices") != json::array({"accept"}); }
+
 void print_task(const json& task) {
   fmt::print("{}", task_text(task));
   const json& choices = task.at("choices");
   if (choices.empty()) return fmt::print("It takes no answer, and ends with its cause.\n");
-  if (choices.size() > 1) fmt::print("choices: {}\n", listed(choices));
+  if (needs_choice(task)) fmt::print("choices: {}\n", listed(choices));
   fmt::print("answer: baolian task answer {} --accept {}{}\n", short_task_id(task),
-             text_at(task, "fingerprint"), choices.size() > 1 ? " --choice CHOICE" : "");
+             text_at(task, "fingerprint"), needs_choice(task) ? " --choice CHOICE" : "");
 }
 
 Result<json> send_answer(const Context& context, AnswerOptions& options) {
@@ -60,7 +62,7 @@ Result<json> send_answer(const Context& context, AnswerOptions& options) {
     }
     TRY(const json task, context.call<v1::ShowTask>({.task = options.in.task}));
     fmt::print(stderr, "{}", task_text(task));
-    if (options.in.choice.empty() && task.at("choices").size() > 1) {
+    if (options.in.choice.empty() && !task.at("choices").empty() && needs_choice(task)) {
       fmt::print(stderr, "Your choice ({}): ", listed(task.at("choices")));
       std::getline(std::cin, options.in.choice);
     }
@@ -89,6 +91,7 @@ std::string facts_text(const json& task) {
       out += fmt::format("  choice {}:\n", text_at(fact, "choice"));
     }
     std::string name = text_at(fact, "name");
+    if (name == "fault_zh") continue;
     std::ranges::replace(name, '_', ' ');
     out += (choice.empty() ? "  " : "    ") + name + ":";
     if (fact.at("fen").is_number()) out += " " + money_at(fact, "fen", text_at(task, "currency"));
@@ -134,12 +137,12 @@ void add_task_commands(CLI::App& app, Context& context) {
   CLI::App& answer = *group.add_subcommand("answer", "Answer a task on the facts that you saw");
   answer.footer(
       "A terminal shows the facts and asks.\n"
-      "Example: baolian task answer order_unknown-3f9a01c2 --choice 2");
+      "Example: baolian task answer order_unknown-3f9a01c2 --choice 55747486");
   auto* options = add_action<AnswerOptions>(answer, context, send_answer, [](const json& done) {
     print_filled(done, "answered '{choice}' at {at_ms:time}\n");
   });
   answer.add_option("task", options->in.task, "as 'task list' shows it")->required();
-  answer.add_option("--choice", options->in.choice, "needed if the task has several");
+  answer.add_option("--choice", options->in.choice, "needed unless the only choice is accept");
   answer.add_option("--note", options->in.note, "the reason, for later readers");
   add_accept_option(answer, options->accept);
 }

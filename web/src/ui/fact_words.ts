@@ -20,6 +20,8 @@ export const factWords = defineWords({
   days: ['就诊日期', 'Days'],
   invoice: ['票据', 'Invoice'],
   cancelled_invoice: ['已作废票据', 'Cancelled invoice'],
+  diagnosis: ['不同的诊断', 'Diagnosis that differs'],
+  public_funds: ['基金支付', 'Paid by public funds'],
   item: ['不同的项目', 'Item that differs'],
   stay: ['住院号', 'Stay'],
   stays: ['就诊数', 'Stays'],
@@ -119,10 +121,11 @@ export const valueWords = defineWords({
   waiting: ['未上报', 'not reported'],
 
   no_entry: ['患者已离院或账单已减少，但未登记收款', 'The patient left or the bill fell, and no payment is recorded'],
-  not_booked: ['随账单发来的金额与记录不符，未予登记', 'The amount that came with a bill did not fit, and is not recorded'],
+  not_booked: ['患者可能已经付款，但金额未登记', 'The patient may have paid, and the amount is not recorded'],
+  not_answered: ['结算时未能给出应收金额', 'The settlement did not answer what is due'],
   cancelled_settlement: [
-    '医院系统撤销了结算，可能已经退款',
-    "The hospital's system cancelled a settlement, and may have paid back",
+    '医院系统撤销了结算（可能已经退款），或结算的支付金额不平',
+    "The hospital's system cancelled a settlement, and may have paid back; or its payments do not add up",
   ],
   office: ['参保地需要患者实付金额', 'The home region needs what the patient has paid'],
 

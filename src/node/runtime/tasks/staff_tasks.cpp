@@ -146,7 +146,8 @@ Result<TaskAnswer> StaffTasks::store_answer(const ApiCall& call, const TaskKind&
     if (kind.on_show) TRY(kind.on_show(call, *task));
     return stopped(call, *task, facts_changed());
   }
-  if (asked.choice.empty() && task->choices.size() == 1) asked.choice = task->choices.front();
+  // Any other choice states a fact or takes a step, so the member names it.
+  if (asked.choice.empty() && task->choices == StaffTask().choices) asked.choice = "accept";
   if (std::ranges::count(task->choices, asked.choice) == 0) {
     return fail(Errc::bad_argument,
                 fmt::format("'choice' must be one of: {}", fmt::join(task->choices, ", ")));

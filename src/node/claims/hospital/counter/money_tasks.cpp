@@ -39,6 +39,11 @@ Result<std::optional<StaffTask>> find_rejected_export(const Services& services,
                 .choices = {}});
 }
 
+/// The report of a `settle` can come after its clerk has given up, and has taken the whole amount.
+bool was_not_answered(const Split& split, const StayJournal& journal) {
+  return split.at_counter && journal.entries.empty() && !journal.visit.answered_total;
+}
+
 bool has_uncollected_payout(const Services& services, const EncounterId& stay) {
   // Missing amounts have their own warning.
   const auto money = read_stay_money(services, stay);
@@ -86,8 +91,10 @@ Result<Changes> reopen_after_restore(const Services& services, const Restore& re
 }  // namespace
 
 std::optional<StaffTask> receipt_missing_task(const Split& split, const StayJournal& journal) {
-  if (!split.receipt_missing && !split.refund_unconfirmed) return std::nullopt;
+  const bool is_unanswered = was_not_answered(split, journal);
+  if (!split.receipt_missing && !split.refund_unconfirmed && !is_unanswered) return std::nullopt;
   std::string cause = journal.entries.empty() ? "no_entry" : "office";
+  if (is_unanswered) cause = "not_answered";
   if (journal.visit.question == ReceiptQuestion::cancelled_settlement)
     cause = "cancelled_settlement";
   if (journal.is_in_question()) cause = "not_booked";
@@ -167,8 +174,10 @@ Result<std::optional<StaffTask>> MoneyTasks::find_missing_receipt(const Hash& su
 }
 
 Result<std::optional<StaffTask>> MoneyTasks::find_due_money(const Hash& subject) const {
-  TRY(const auto split, split_for_task(contracts::id_cast<EncounterId>(subject)));
-  return split ? money_due_task(*split) : std::nullopt;
+  const auto stay = contracts::id_cast<EncounterId>(subject);
+  TRY(const auto split, split_for_task(stay));
+  TRY(const StayJournal journal, read_stay_journal(services_, stay));
+  return split && !was_not_answered(*split, journal) ? money_due_task(*split) : std::nullopt;
 }
 
 void MoneyTasks::on_event(const ledger::Event& event) const {

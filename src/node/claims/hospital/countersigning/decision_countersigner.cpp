@@ -264,11 +264,13 @@ Result<void> check_bill_undoubted(const Services& services, const contracts::Cla
   if (claim.reporter != services.self || !content.settlement) return ok();
   TRY(const bool is_held,
       services.tasks.holds(Held::countersignature, as_subject(claim.encounter)));
-  if (!is_held) return ok();
+  TRY(const bool is_replaced, has_newer_bill(services, claim.encounter));
+  if (!is_held && !is_replaced) return ok();
   TRY(const claims::StayPayout proposed, proposed_payout(content, file));
   TRY(const claims::StayMoney money, read_stay_money(services, claim.encounter));
   const claims::StayPayout* const standing = money.standing(content.claim);
   if (proposed.payout <= (standing != nullptr ? standing->payout : 0)) return ok();
+  if (!is_held) return fail(Errc::busy, "the hospital is about to report a newer bill");
   return refuse(ApiCode::task_open, "the hospital's staff are checking whether this bill is right");
 }
 

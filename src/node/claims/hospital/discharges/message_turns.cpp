@@ -8,6 +8,7 @@
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/discharges/prepared_report.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
+#include "node/claims/hospital/duplicates/source_checks.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/store/restores.h"
 
@@ -39,6 +40,11 @@ Result<void> check_one_stay(const MessageOptions& options, const fhir::Discharge
   return fail(Errc::bad_argument,
               "a receipt, refund or bill version is for one stay, and this file has " +
                   std::to_string(stays) + "; send each stay alone");
+}
+
+void note_update_time(const Services& services, std::string_view file, InboxMessage& message) {
+  if (std::ranges::any_of(message.stays, [](const auto& one) { return !one.error.empty(); }))
+    message.updated = update_time(services, file, message.arrived);
 }
 
 void note_read(const Result<fhir::DischargeFile>& read, InboxMessage& message) {
@@ -121,6 +127,7 @@ Result<void> DischargeReporter::keep_unreadable(const BillRequest& request,
   if (services_.store.has(kInboxMessages, id)) return ok();
   InboxMessage message{.arrived = services_.clock(), .options = request.options, .is_done = true};
   read ? note_unread(read->skipped, {}, message) : note_read(read, message);
+  note_update_time(services_, request.file, message);
   return close_message(id, message);
 }
 
@@ -334,6 +341,7 @@ Result<DischargeReport> DischargeReporter::handle(Source source) {
   const bool has_waited = source.only_enters && options.route != BillRoute::draft;
   message.is_done = std::ranges::all_of(message.stays, is_entered) && !has_waited &&
                     (out ? !out->task : !is_passing_error(out.error()));
+  note_update_time(services_, source.request.file, message);
   TRY(close_message(source.id, message));
   return out;
 }

@@ -144,8 +144,11 @@ std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& dis
   const fhir::JsonNode source = source_tree(discharge);
   for (const fhir::JsonNode& entry : source.items_of("entry")) {
     const fhir::JsonNode* const resource = entry.find("resource");
-    if (written_text(resource, "status") != "cancelled") continue;
-    const auto total = fhir::parse_amount(written_text(fhir::member_in(resource, "total"), "value"),
+    const std::string status = written_text(resource, "status");
+    if (status != "cancelled" && status != "entered-in-error") continue;
+    const char* const key =
+        written_text(resource, "resourceType") == "Invoice" ? "totalGross" : "total";
+    const auto total = fhir::parse_amount(written_text(fhir::member_in(resource, key), "value"),
                                           discharge.minor_digits);
     if (!total || *total == 0) continue;
     for (const fhir::JsonNode& identifier : resource->items_of("identifier")) {
@@ -156,8 +159,9 @@ std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& dis
   return out;
 }
 
-TimeMs update_time(const Services& services, const fhir::Discharge& discharge, TimeMs latest) {
-  const fhir::JsonNode source = source_tree(discharge);
+TimeMs update_time(const Services& services, std::string_view bundle, TimeMs arrived) {
+  constexpr std::uint64_t kSendersClockLeadMs = 60'000;
+  const fhir::JsonNode source = fhir::parse_json_start(bundle);
   TimeMs out;
   const auto add = [&](const fhir::JsonNode* object, std::string_view key) {
     const auto time =
@@ -172,10 +176,9 @@ TimeMs update_time(const Services& services, const fhir::Discharge& discharge, T
     const fhir::JsonNode* const resource = entry.find("resource");
     const std::string type = written_text(resource, "resourceType");
     // No items, because a correction may leave out the newest one.
-    if (type == "Claim" || type == "Invoice" || type == "ExplanationOfBenefit")
-      add(fhir::member_in(resource, "meta"), "lastUpdated");
+    if (type == "Claim" || type == "Invoice") add(fhir::member_in(resource, "meta"), "lastUpdated");
   }
-  return out <= latest ? out : TimeMs{};
+  return out <= arrived + kSendersClockLeadMs ? out : TimeMs{};
 }
 
 }  // namespace baolian::node

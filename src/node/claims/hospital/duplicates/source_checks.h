@@ -18,7 +18,7 @@ SourceFindings check_source(const fhir::Discharge& discharge);
 std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge);
 
 /// The latest `meta.lastUpdated` of the file's Claims and Invoices; zero if it has none up to
-/// `latest`. The times of the Bundle date the envelope, so they count only with `trust_bill_times`.
-TimeMs update_time(const Services& services, const fhir::Discharge& discharge, TimeMs latest);
+/// its arrival. The times of the Bundle date the envelope, so they count only with `trust_bill_times`.
+TimeMs update_time(const Services& services, std::string_view bundle, TimeMs arrived);
 
 }  // namespace baolian::node

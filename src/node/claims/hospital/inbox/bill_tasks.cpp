@@ -71,7 +71,7 @@ std::vector<InboxEntry> candidates_in(const StayInbox& inbox, const VersionOrder
       continue;
     }
     const TimeMs first = std::min(same->arrived, one.arrived);
-    if (same->charges.empty() && one.message != Hash{}) *same = one;
+    if (same->details.empty() && one.message != Hash{}) *same = one;
     same->arrived = first;
   }
   std::ranges::sort(out, {}, [](const auto& one) { return std::pair(one.arrived, one.says.bill); });
@@ -87,12 +87,12 @@ void add_candidates(const StayInbox& inbox, const std::vector<InboxEntry>& candi
     task.facts.push_back({"state", is_reported ? "reported" : "waiting", {}, {}, choice});
     add_bill_facts(entry, choice, task.facts);
     std::size_t shown = 0;
-    for (const StatedCharge& charge : entry.charges) {
+    for (const TaskFact& detail : entry.details) {
       const auto lacks_it = [&](const InboxEntry& other) {
-        return !other.charges.empty() && std::ranges::count(other.charges, charge) == 0;
+        return !other.details.empty() && std::ranges::count(other.details, detail) == 0;
       };
       if (std::ranges::any_of(candidates, lacks_it) && shown++ < kDifferingItemsMax)
-        task.facts.push_back({"item", charge.name, signed_fen(charge.amount), {}, choice});
+        task.facts.emplace_back(detail).choice = choice;
     }
   }
 }
@@ -197,13 +197,18 @@ Result<std::vector<Hash>> checked_stays(const LocalStore& store, std::optional<H
   return out;
 }
 
-/// Whether the stay could not be read, and has got no new version since.
-Result<bool> is_still_unread(const Services& services, const MessageStay& own, TimeMs since) {
+/// Whether the stay could not be read, and has got no version since that is at least as new.
+Result<bool> is_still_unread(const Services& services, const MessageStay& own,
+                             const InboxMessage& message) {
   if (own.error.empty() || own.number.empty() || own.cancels) return !own.error.empty();
   TRY(const auto stays, stays_with_number(services, own.number));
   for (const Hash& stay : stays) {
     TRY(const StayInbox inbox, stay_inbox(services, stay_of_subject(stay)));
-    if (inbox.reported_at > since) return false;
+    const auto repairs = [&](const InboxEntry& one) {
+      return one.says.bill == inbox.reported && one.says.updated >= message.updated;
+    };
+    if (inbox.reported_at > message.arrived && std::ranges::any_of(inbox.entries, repairs))
+      return false;
   }
   return true;
 }
@@ -216,12 +221,13 @@ EncounterId unread_number_key(const Services& services, const std::string& numbe
 MaybeTask find_unreadable(const Services& services, const Hash& id) {
   TRY(const auto message, services.store.get(kInboxMessages, id));
   if (!message || message->awaits_end_mark()) return std::optional<StaffTask>();
-  StaffTask task{.facts = {{"arrived", "", {}, message->arrived}},
+  TRY(const auto sender, services.store.get(kMemberNames, message->options.sender));
+  StaffTask task{.facts = {{"arrived", sender.value_or(""), {}, message->arrived}},
                  .holds = {Held::split, Held::countersignature}};
   bool is_open = false;
   for (const MessageStay& one : message->stays) {
     if (one.error.empty()) continue;
-    TRY(const bool is_unread, is_still_unread(services, one, message->arrived));
+    TRY(const bool is_unread, is_still_unread(services, one, *message));
     is_open = is_open || is_unread;
     if (task.label.empty()) task.label = one.number;
     if (!one.number.empty()) task.facts.push_back({"stay", one.number});
@@ -230,6 +236,8 @@ MaybeTask find_unreadable(const Services& services, const Hash& id) {
   return is_open ? std::optional(std::move(task)) : std::nullopt;
 }
 
+/// The messages with a bill of this reported stay that is not in its StayInbox: it cannot be read,
+/// or it waits for an end mark.
 Result<std::vector<Hash>> unreadable_about(const Services& services, const EncounterId& stay) {
   std::vector<Hash> out;
   const auto reported = contracts::find_encounter(services.state(), stay);
@@ -241,11 +249,19 @@ Result<std::vector<Hash>> unreadable_about(const Services& services, const Encou
     TRY(const auto message, services.store.get(kInboxMessages, id));
     for (const MessageStay& one : message ? message->stays : std::vector<MessageStay>()) {
       if (!same_normalized(one.number, number)) continue;
-      TRY(const bool is_unread, is_still_unread(services, one, message->arrived));
-      if (is_unread && std::ranges::count(out, id) == 0) out.push_back(id);
+      TRY(const bool is_unread, is_still_unread(services, one, *message));
+      TRY(const auto hashes, services.store.get(kBills, reported->record_list));
+      const bool waits = message->awaits_end_mark() && (!hashes || hashes->bill != one.bill);
+      if ((is_unread || waits) && std::ranges::count(out, id) == 0) out.push_back(id);
     }
   }
   return out;
+}
+
+auto holding_messages(const Services& services) {
+  return [&services](Held, const Hash& stay) {
+    return unreadable_about(services, stay_of_subject(stay));
+  };
 }
 
 TaskKind stay_kind(const Services& services, const BillTaskParts& parts, std::string_view name,
@@ -304,11 +320,13 @@ TaskKind end_mark_kind(const Services& services, const BillTaskParts& parts) {
               "An NDJSON export has no end mark, so it may be cut off. Accept it only if it "
               "is whole.",
           .roles = {Role::data_officer},
+          .may_hold = {Held::split, Held::countersignature},
           .subjects = subjects_in(services.store, kInboxFiles),
           .find = [&services](const Hash& id) -> MaybeTask {
             TRY(const auto message, services.store.get(kInboxMessages, id));
             return message ? end_mark_task(id, *message) : std::nullopt;
           },
+          .holders = holding_messages(services),
           .ends_with_answer = false,
           .locked =
               [parts](const Hash& id, const auto& work) {
@@ -434,12 +452,26 @@ std::optional<StaffTask> end_mark_task(const Hash& id, const InboxMessage& messa
                              {"stays", std::to_string(message.stays.size())},
                              {"total", "", signed_fen(total)}},
                    .choices = {kAcceptChoice, kDiscardChoice},
-                   .holds = {Held::report}};
+                   .holds = held_by_doubt()};
 }
 
 Result<bool> has_message_task(const Services& services, const Hash& id) {
   TRY(const auto task, services.tasks.open_task(*services.tasks.kind_named(kUnreadableCode), id));
-  return task.has_value();
+  TRY(const auto message, services.store.get(kInboxMessages, id));
+  return task || (message && message->awaits_end_mark());
+}
+
+Result<bool> has_newer_bill(const Services& services, const EncounterId& stay) {
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || !services.store.has(kOpenInboxes, stay)) return false;
+  // Not StayInbox::reported, which follows the chain a moment later.
+  TRY(const auto hashes, services.store.get(kBills, reported->record_list));
+  TRY(const StayInbox inbox, stay_inbox(services, stay));
+  const VersionOrder order = inbox.order();
+  return hashes && std::ranges::any_of(inbox.entries, [&](const InboxEntry& one) {
+           return inbox.state_of(one, order) == InboxState::waiting &&
+                  one.says.bill != hashes->bill;
+         });
 }
 
 Result<bool> has_unassigned_message(const Services& services) {
@@ -494,9 +526,13 @@ void list_other_facts(const Services& services, const EncounterId& stay,
 Result<void> link_unread_stays(const Services& services, const Hash& id,
                                const InboxMessage& message, Changes& changes) {
   for (const MessageStay& one : message.stays) {
-    if (one.error.empty() || one.number.empty()) continue;
-    changes.put(kBillConflicts, {unread_number_key(services, one.number), Salt::from(id.view())},
-                {.code = kUnreadableCode});
+    if ((one.error.empty() && !message.lacks_end_mark) || one.number.empty()) continue;
+    const BillConflictKey key{unread_number_key(services, one.number), Salt::from(id.view())};
+    if (one.error.empty() && !message.awaits_end_mark()) {
+      changes.erase(kBillConflicts, key);
+      continue;
+    }
+    changes.put(kBillConflicts, key, {.code = kUnreadableCode});
     TRY(const auto stays, stays_with_number(services, one.number));
     for (const Hash& subject : stays) {
       const auto reported = contracts::find_encounter(services.state(), stay_of_subject(subject));
@@ -510,7 +546,7 @@ Result<void> link_unread_stays(const Services& services, const Hash& id,
 void unlink_unread_stays(const Services& services, const Hash& id, const InboxMessage& message,
                          Changes& changes) {
   for (const MessageStay& one : message.stays) {
-    if (one.error.empty()) continue;
+    if (one.error.empty() && !message.lacks_end_mark) continue;
     changes.erase(kBillConflicts, {unread_number_key(services, one.number), Salt::from(id.view())});
   }
 }
@@ -533,10 +569,11 @@ void add_bill_tasks(const Services& services, const BillTaskParts& parts) {
   StaffTasks& tasks = services.tasks;
   tasks.add(stay_kind(services, parts, kOrderUnknown,
                       "Nothing shows which bill of the stay is the newest. Compare them with the "
-                      "billing system, and choose one."));
+                      "billing system, and choose one. For a patient at the counter, repeat "
+                      "`counter settle` with --accept instead."));
   tasks.add(stay_kind(services, parts, "bill_faults",
-                      "The newest bill of the stay is not reported. Send a corrected one, accept "
-                      "its faults, or discard it."));
+                      "The newest bill of the stay is not reported. Send it again with the fault "
+                      "corrected, or take one of the choices."));
   TaskKind draft = stay_kind(services, parts, "draft_waits",
                              "A draft has waited for 14 days. Settle it, or discard it.");
   draft.may_hold.clear();
@@ -550,10 +587,7 @@ void add_bill_tasks(const Services& services, const BillTaskParts& parts) {
              .may_hold = {Held::split, Held::countersignature},
              .subjects = subjects_in(services.store, kInboxFiles),
              .find = std::bind_front(find_unreadable, std::cref(services)),
-             .holders =
-                 [&services](Held, const Hash& stay) {
-                   return unreadable_about(services, stay_of_subject(stay));
-                 },
+             .holders = holding_messages(services),
              .on_answer = [parts](const Hash&) { parts.wake(); }});
   tasks.add(end_mark_kind(services, parts));
 }

@@ -28,6 +28,8 @@ Result<void> log_task_look(const Services& services, const contracts::MemberStat
 std::optional<StaffTask> end_mark_task(const Hash& id, const InboxMessage& message);
 /// Whether a task is open for the message.
 Result<bool> has_message_task(const Services& services, const Hash& id);
+/// Whether another bill than the chain's is about to be reported.
+Result<bool> has_newer_bill(const Services& services, const EncounterId& stay);
 /// Whether a message cannot be read, and its stays are not known.
 Result<bool> has_unassigned_message(const Services& services);
 

@@ -18,8 +18,6 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kSendersClockLeadMs = 60'000;
-
 /// The bill without the patient's cash, and without the personal account too.
 std::vector<Hash> bills_with_less_stated(contracts::ClaimPayload bill) {
   std::vector<Hash> out;
@@ -43,7 +41,8 @@ BillStatement statement_of(const Services& services, const fhir::Discharge& disc
                     .is_interim = bill.details.is_interim,
                     .discharged = bill.discharged,
                     .completes = bills_with_less_stated(bill),
-                    .sender = message.options.sender};
+                    .sender = message.options.sender,
+                    .first_seen = message.arrived};
   if (!bill.invoices.empty()) out.bill = hashes_of(bill).bill;
   for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
     const contracts::Invoice& one = bill.invoices[i];
@@ -56,24 +55,32 @@ BillStatement statement_of(const Services& services, const fhir::Discharge& disc
   out.cancelled = {cancelled.begin(), cancelled.end()};
   for (const auto& [number, total] : cancelled_totals(discharge))
     out.cancelled_issues.push_back({.number = bare_number(number), .total = total});
-  out.updated = update_time(services, discharge, message.arrived + kSendersClockLeadMs);
+  // A clerk reverses the version that she names, and no other issue of its invoices.
+  if (message.options.route == BillRoute::reverse) {
+    for (const std::string& number : out.cancelled) out.cancelled_issues.push_back({number});
+  }
+  out.updated = update_time(services, discharge.source_bundle, message.arrived);
   out.version = crypto::sha256(as_bytes(fmt::format(
       "{}\n{}\n\n{}", out.bill.hex(), fmt::join(out.cancelled, "\n"), fmt::join(out.calls, "\n"))));
   return out;
 }
 
-std::vector<StatedCharge> charges_by_name(const contracts::ClaimPayload& bill) {
+/// What a clerk may need to tell two bills apart.
+std::vector<TaskFact> details_of(const contracts::ClaimPayload& bill) {
+  const claims::BillVersion amounts = amounts_of(bill);
+  const auto funds =
+      std::min<std::uint64_t>(amounts.total - std::min(amounts.total, amounts.open), INT64_MAX);
+  std::vector<TaskFact> out = {{"public_funds", "", static_cast<std::int64_t>(funds)}};
+  for (const contracts::Diagnosis& one : bill.diagnoses) out.push_back({"diagnosis", one.code});
   std::map<std::string, std::int64_t> sums;
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const contracts::Item& item = bill.items[i];
     const auto amount = static_cast<std::int64_t>(item.amount.value_or(0));
     const bool is_credit = std::ranges::binary_search(bill.additions.credits, i);
-    sums[item.name.empty() ? item.code : item.name] += is_credit ? -amount : amount;
+    sums[fmt::format("{} ({})", item.name.empty() ? item.code : item.name,
+                     enum_name(item.catalogue_class))] += is_credit ? -amount : amount;
   }
-  std::vector<StatedCharge> out;
-  out.reserve(sums.size());
-  for (const auto& [name, sum] : sums)
-    out.push_back({name, static_cast<std::uint64_t>(std::max<std::int64_t>(sum, 0))});
+  for (const auto& [name, sum] : sums) out.push_back({"item", name, sum});
   return out;
 }
 
@@ -83,7 +90,7 @@ InboxEntry new_entry(const Services& services, const fhir::Discharge& discharge,
                  .arrived = message.arrived,
                  .says = statement_of(services, discharge, message),
                  .outline = other_version_of(services, discharge.payload),
-                 .charges = charges_by_name(discharge.payload)};
+                 .details = details_of(discharge.payload)};
   if (message.options.route != BillRoute::draft) return out;
   out.kind = message.options.is_estimate ? EntryKind::estimate : EntryKind::draft;
   out.patient_name = discharge.patient_name;
@@ -180,7 +187,7 @@ Result<EnteredBill> enter_bill(const Services& services, const ReportedStays::Pl
   if (first != inbox.entries.end()) {
     // The sender of a bill must learn again why it is not reported.
     if (!first->is_draft()) first->is_discarded = false;
-    first->charges = std::move(entry.charges);
+    first->details = std::move(entry.details);
     return out;
   }
   const bool had_stay = std::ranges::any_of(
@@ -222,6 +229,14 @@ std::optional<BillFault> order_fault(const Services& services, const EnteredBill
       return fhir::format_money(total, services.genesis.minor_digits, "");
     };
     const std::string own = total_of(entered.version), newest = total_of(*order.newest.begin());
+    const auto is_newest_draft = [&](const InboxEntry& one) {
+      return one.takes_part() && entered.inbox.state_of(one, order) == InboxState::draft;
+    };
+    if (std::ranges::any_of(entered.inbox.entries, is_newest_draft)) {
+      return BillFault{"earlier_version",
+                       "a newer draft of " + newest + " waits; settle or discard it",
+                       "另有更新的待结算账单（费用总额 " + newest + "），请先结算或作废"};
+    }
     return BillFault{"earlier_version",
                      "this is an earlier version of the bill, with a total of " + own +
                          "; the newest has " + newest +

@@ -5,7 +5,6 @@
 
 #include "contracts/claims/claims.h"
 #include "crypto/hash.h"
-#include "node/runtime/tasks/staff_task.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -29,6 +28,7 @@ void merge_repetitions(const Services& services, std::vector<InboxEntry>& entrie
       continue;
     }
     next->arrived = std::min(next->arrived, old->arrived);
+    next->says.first_seen = std::min(next->says.first_seen, old->says.first_seen);
     next->says.updated = std::max(next->says.updated, old->says.updated);
     next->says.is_accepted = next->says.is_accepted || old->says.is_accepted;
     old = entries.erase(old);
@@ -152,7 +152,7 @@ void put_stay_inbox(const Services& services, const EncounterId& stay, StayInbox
   bool is_open = false;
   for (InboxEntry& one : inbox.entries) {
     is_open = is_open || inbox.is_open(one, order);
-    if (inbox.state_of(one, order) == InboxState::outdated) one.charges.clear();
+    if (inbox.state_of(one, order) == InboxState::outdated) one.details.clear();
     if (!one.outline.person.empty()) {
       changes.put(kInboxesOfPersons, {inboxes_of_person(services, one.outline.person), stay},
                   Mark());

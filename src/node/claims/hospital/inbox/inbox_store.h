@@ -11,6 +11,7 @@
 #include "node/claims/hospital/discharges/bill_gate.h"
 #include "node/claims/hospital/inbox/version_order.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/staff_task.h"
 
 namespace baolian::node {
 
@@ -74,6 +75,7 @@ struct InboxMessage {
   MessageOptions options = {};
   std::vector<BillFault> found = {};
   std::vector<MessageStay> stays = {};
+  TimeMs updated = {};
   bool lacks_end_mark = false;
   bool is_whole = false;
   bool is_done = false;
@@ -85,6 +87,7 @@ struct InboxMessage {
       FIELD(options, "of the request"),
       FIELD(found, at_most(kStatedMax), "the faults that only the counter stops for"),
       FIELD(stays, at_most(kStatedMax), "of the file"),
+      FIELD(updated, "the latest time in a file that has an unread stay; zero: none"),
       FIELD(lacks_end_mark, "as NDJSON"),
       FIELD(is_whole, "a person has accepted it all the same"),
       FIELD(is_done, "each of its stays has had its turn"),
@@ -102,21 +105,13 @@ constexpr auto enum_names(EntryKind) {
   return std::to_array<std::string_view>({"bill", "draft", "estimate", "earlier", "lost"});
 }
 
-struct StatedCharge {
-  std::string name = {};
-  std::uint64_t amount = 0;
-
-  FIELDS(StatedCharge){FIELD(name, at_most(kStatedMax), "of the item, or its code"),
-                       FIELD(amount, "of all lines with this name, minor units")};
-};
-
 struct InboxEntry {
   Hash message = {};
   TimeMs arrived = {};
   EntryKind kind = EntryKind::bill;
   BillStatement says = {};
   OtherVersion outline = {};
-  std::vector<StatedCharge> charges = {};
+  std::vector<TaskFact> details = {};
   std::string patient_name = {};
   bool replaces_draft = false;
   bool is_discarded = false;
@@ -132,7 +127,7 @@ struct InboxEntry {
       FIELD(kind, "of the entry"),
       FIELD(says, "what orders the versions"),
       FIELD(outline, "by which other messages find a stay that has no report"),
-      FIELD(charges, at_most(kStatedMax), "for a clerk's choice; empty once it is outdated"),
+      FIELD(details, at_most(kStatedMax), "for a clerk's choice; empty once it is outdated"),
       FIELD(patient_name, at_most(1024), "of a draft"),
       FIELD(replaces_draft, "it took the place of a waiting draft"),
       FIELD(is_discarded, "a person has removed it"),
@@ -177,7 +172,7 @@ struct StayInbox {
   const InboxEntry* entry_of(const Hash& message, const Hash& of_version) const;
   /// The version follows all others, and what they have stated lapses.
   void accept(const Hash& chosen);
-  /// Removes the open bills and drafts from the order: all, or the message's with their repetitions.
+  /// Removes the open bills and drafts from the order: all, or those equal to the message's.
   void discard_open(const std::optional<Hash>& message = std::nullopt);
 
   FIELDS(StayInbox){

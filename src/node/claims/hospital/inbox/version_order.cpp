@@ -13,6 +13,7 @@ constexpr std::uint64_t kLastInterimDayMs = 24 * 3'600'000ULL;
 struct StatedTogether {
   std::set<Hash> lapsed;
   std::set<std::string> cancelled;
+  std::map<Hash, TimeMs> first_seen;
   /// By version and sender, the latest time; and the latest one that has lapsed.
   std::map<std::pair<Hash, MemberId>, TimeMs> updated;
   std::map<std::pair<Hash, MemberId>, TimeMs> lapsed_time;
@@ -23,6 +24,8 @@ struct StatedTogether {
       updated[key] = std::max(updated[key], one->updated);
       lapsed_time[key] = std::max(lapsed_time[key], one->has_lapsed ? one->updated : TimeMs{});
       if (one->has_lapsed) lapsed.insert(one->version);
+      TimeMs& first = first_seen.emplace(one->version, one->first_seen).first->second;
+      first = std::min(first, one->first_seen);
     }
     for (const BillStatement* one : statements) {
       for (const std::string& number : one->cancelled) {
@@ -51,9 +54,20 @@ bool replaces_invoice(const BillStatement& x, const BillStatement& y) {
          });
 }
 
-bool goes_further(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+bool keeps_invoices(const BillStatement& x, const BillStatement& y) {
   const auto is_kept = [&](const StatedInvoice& one) { return has_unchanged(x, one); };
-  if (y.invoices.empty() || !std::ranges::all_of(y.invoices, is_kept)) return false;
+  return !y.invoices.empty() && std::ranges::all_of(y.invoices, is_kept);
+}
+
+/// A final bill that first comes after one with further invoices may be a late file, or a
+/// correction that leaves them out.
+bool may_drop_invoices(const BillStatement& y, const BillStatement& x, const StatedTogether& all) {
+  return !y.is_interim && x.invoices.size() > y.invoices.size() && keeps_invoices(x, y) &&
+         all.first_seen.at(y.version) > all.first_seen.at(x.version);
+}
+
+bool goes_further(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+  if (!keeps_invoices(x, y) || may_drop_invoices(y, x, all)) return false;
   if (y.is_interim && x.discharged + (x.is_interim ? 0 : kLastInterimDayMs) > y.discharged)
     return true;
   return std::ranges::any_of(x.invoices, [&](const StatedInvoice& one) {
@@ -61,11 +75,15 @@ bool goes_further(const BillStatement& x, const BillStatement& y, const StatedTo
   });
 }
 
+/// Whether `x` is a bill and has none of the invoices that the cancellation `y` ends.
+bool has_new_invoices(const BillStatement& x, const BillStatement& y) {
+  const auto is_old = [&](const StatedInvoice& one) { return y.cancels(one.number); };
+  return y.is_cancellation() && !x.invoices.empty() && std::ranges::none_of(x.invoices, is_old);
+}
+
 bool bills_again(const BillStatement& x, const BillStatement& y) {
   const auto is_named = [&](const std::string& number) { return x.cancels(number); };
-  const auto is_old = [&](const StatedInvoice& one) { return y.cancels(one.number); };
-  return y.is_cancellation() && !x.invoices.empty() && std::ranges::any_of(y.cancelled, is_named) &&
-         std::ranges::none_of(x.invoices, is_old);
+  return has_new_invoices(x, y) && std::ranges::any_of(y.cancelled, is_named);
 }
 
 bool follows_by_content(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
@@ -78,8 +96,15 @@ bool follows_by_content(const BillStatement& x, const BillStatement& y, const St
          std::ranges::count(x.completes, y.bill) > 0;
 }
 
+/// A time says nothing about an invoice that `x` does not have and no version cancels.
 bool follows_by_time(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
-  if (x.sender != y.sender || x.sender.is_zero()) return false;
+  const auto is_passed_over = [&](const StatedInvoice& one) {
+    return !x.has_invoice(one.number) && !all.cancelled.contains(one.number);
+  };
+  if (x.sender != y.sender || x.sender.is_zero() || may_drop_invoices(y, x, all) ||
+      std::ranges::any_of(y.invoices, is_passed_over)) {
+    return false;
+  }
   const TimeMs before = all.updated.at({y.version, y.sender});
   return before != TimeMs{} &&
          x.updated > std::max(before, all.lapsed_time.at({x.version, x.sender}));
@@ -100,7 +125,18 @@ std::map<Hash, std::set<Hash>> followed_versions(
   for (const BillStatement* x : statements) {
     std::set<Hash>& followed = out[x->version];
     for (const BillStatement* y : statements) {
-      if (x->version != y->version && follows_version(*x, *y, all)) followed.insert(y->version);
+      if (x->version == y->version || !follows_version(*x, *y, all)) continue;
+      followed.insert(y->version);
+      // A bill that follows an invoice also follows its cancellation.
+      for (const BillStatement* end : statements) {
+        const auto is_ended = [&](const StatedInvoice& one) { return end->cancels(one.number); };
+        if (has_new_invoices(*x, *end) && std::ranges::any_of(y->invoices, is_ended) &&
+            std::ranges::none_of(x->invoices,
+                                 [&](auto& one) { return all.cancelled.contains(one.number); }) &&
+            !end->is_accepted && std::ranges::count(end->named, x->version) == 0) {
+          followed.insert(end->version);
+        }
+      }
     }
   }
   for (const auto& [between, further] : out) {

@@ -1,5 +1,5 @@
 /// Which version of a stay's bill is the newest (docs/spec/counter.md). Only what the messages
-/// state counts, so the result does not depend on their order or on repetitions.
+/// state counts, so neither their order nor a repetition makes another bill the newest.
 ///
 /// With invoice A, B replacing A, and C replacing B: A and C alone are both newest, and a clerk
 /// must choose. Once B has come, C is the newest.
@@ -43,6 +43,7 @@ struct BillStatement {
   std::vector<Hash> completes = {};
   MemberId sender = {};
   TimeMs updated = {};
+  TimeMs first_seen = {};
   std::vector<Hash> named = {};
   bool is_accepted = false;
   bool has_lapsed = false;
@@ -56,13 +57,14 @@ struct BillStatement {
       FIELD(bill, "BillHashes::bill; zeros: a cancellation"),
       FIELD(invoices, at_most(kStatedMax), "the valid ones"),
       FIELD(cancelled, list_of_bytes(kStatedMax, kStatedMax), "numbers, as of `invoices`"),
-      FIELD(cancelled_issues, at_most(kStatedMax), "those of them whose total the file states"),
+      FIELD(cancelled_issues, at_most(kStatedMax), "those that mean the issue with this total"),
       FIELD(calls, list_of_bytes(kStatedMax, kStatedMax), "of the national interface, sorted"),
       FIELD(is_interim, "the stay goes on"),
       FIELD(discharged, "as in the bill"),
       FIELD(completes, at_most(kStatedMax), "the same bill with less stated, as `bill`"),
       FIELD(sender, "zero: not known"),
       FIELD(updated, "by the sender's clock; zero: not stated"),
+      FIELD(first_seen, "its arrival, which can raise a doubt and never ends one"),
       FIELD(named, at_most(kStatedMax), "the versions that its `bill_version` meant"),
       FIELD(is_accepted, "a person chose it, so it follows all that have lapsed"),
       FIELD(has_lapsed, "a person chose another version, so it follows nothing"),
