@@ -62,6 +62,7 @@ std::string text_of(const ListPreview& preview) {
     out += fmt::format("{} {} {}: {}\n", one.is_known ? "unread" : "unknown", one.letter, one.title,
                        fmt::join(one.values, "|"));
   }
+  for (const ListDoubt& one : preview.doubts) out += fmt::format("{} {}\n", one.kind, one.text);
   return out + fmt::to_string(fmt::join(preview.skipped, "\n"));
 }
 
@@ -186,9 +187,12 @@ TEST_CASE("lists: words are not crowded out of the preview") {
   CHECK(std::ranges::count(reading.said, '|') == 19);
 }
 
-TEST_CASE("lists: any text is a name, unless it has a note in brackets") {
+TEST_CASE("lists: any text is a name, unless it has a note") {
   const std::string list = "姓名,身份证号\n扎西卓玛,#1\n张王子涵,#2\n王五（已退保）,#3\n江离,#4";
-  expect(import_list(list), "1 2 4", "a note in brackets");
+  expect(import_list(list), "1 2 4", "has a note");
+  const std::string notes = "姓名,身份证号\n郑成功,#1\n张三 已离职,#2\n王五-退保,#3";
+  expect(import_list(notes), "1", "has a note");
+  expect(read_list(ends, "姓名,身份证号\n李增保,#1"), "1");
   expect(import_list(list, {.rows = "use=4"}), "1 2 3 4");
 }
 
@@ -214,7 +218,8 @@ TEST_CASE("lists: a row whose status is not yes is refused") {
     INFO(list);
     expect(import_list(list), "1", "status does not confirm");
     expect(import_list(list, {.rows = "B=" + one[1]}), "1", "line 3 (by column B)");
-    expect(import_list(list, {.columns = "ignore=B"}), "1 2", "unread B");
+    const bool refuses = is_any(one[2], {"不通过", "同意（已撤回）", "未支付"});
+    expect(import_list(list, {.columns = "ignore=B"}), refuses ? "1 2?" : "1 2", "unread B");
   }
   expect(import_list("身份证号,备注\n#1,\n#2,已撤回"), "1", "column B");
   expect(import_list(book("身份证号,是否参保\n#1,<c t='b'><v>0</v></c>")), "", "column B");
@@ -277,13 +282,54 @@ TEST_CASE("lists: ordinary lists need no option") {
 }
 
 TEST_CASE("lists: a row without a number is skipped only if it names nobody") {
-  expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n2,,\n注：另见附件"), "1",
+  expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n2,,\n注：另见附件"), "1?",
          "line 4 (title or note “注：另见附件”)");
   expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n2,乙,"), "1", "line 3: the line lacks");
   expect(read_list(consents, "序号,姓名,身份证号\n1,甲,#1\n#2,,"), "1", "line 3: the line lacks");
   expect(import_list("姓名,身份证号\n甲,#1\nTotal,1999998396030300320"), "1",
          "line 3 (title or note");
   expect(read_list(consents, "身份证号,单位\n#1,合计"), "1");
+}
+
+TEST_CASE("lists: an unknown text between or below persons needs an answer") {
+  const std::string begin = "序号,姓名,身份证号\n1,甲,#1\n";
+  for (const char* text :
+       {"放弃参保人员名单", "二、留任人员", "以下人员未盖章", "填表说明：乙另议"}) {
+    const std::string list = begin + text + "\n2,乙,#2";
+    expect(import_list(list), "1 2?", "unknown_row 3");
+    expect(import_list(list, {.rows = "use=3"}), "1 2");
+  }
+  expect(read_list(ends, begin + "二、在保\n2,乙,#2"), "1 2?", "unknown_row 3");
+  expect(import_list("姓名,身份证号\n甲,#1\n放弃参保人员\n乙,#2"), "1 2?", "unknown_row 3");
+  expect(import_list(begin + "注：甲已于12月离职，不再参保"), "1?", "unknown_row 3");
+  expect(import_list(begin + "合计,5人"), "1?", "other_total 3");
+  expect(import_list(begin + "小计,1人\n2,乙,#2\n小计,1人\n合计,2 人\n经办人：某\n单位（盖章）"),
+         "1 2");
+}
+
+TEST_CASE("lists: a death must be stated") {
+  const std::string mixed = "身份证号,减员日期,减员原因\n#1,2026-12-01,死亡\n#2,2026-12-01,退休";
+  expect(read_list(deaths, mixed), "stops", "line 3: no death is stated");
+  expect(read_list(deaths, mixed, {.rows = "C=死亡"}), "1", "减员原因 = 死亡 (rows)");
+  expect(read_list(deaths, mixed, {.rows = "use=3"}), "1 2");
+  expect(read_list(deaths, "身份证号,变动类型\n#1,减员\n#2,身故"), "stops", "line 2: no death");
+  expect(read_list(deaths, "身份证号,停保日期\n#1,2026-12-01"), "1?", "no_death_stated B");
+  expect(read_list(deaths, "身份证号,变动类型,死亡日期\n#1,减员,2026-12-01"), "1");
+  expect(read_list(deaths, "#1"), "1");
+}
+
+TEST_CASE("lists: no refusal of a consent is passed over") {
+  for (const char* title : {"是否同意（0同意 1不同意）", "状态（是否撤回）"}) {
+    const std::string list = fmt::format("身份证号,{}\n#1,是", title);
+    expect(read_list(consents, list), "1?", "heading_note B");
+    expect(read_list(consents, list, {.columns = "status=B"}), "1");
+  }
+  expect(read_list(consents, "身份证号（未授权）\n#1"), "1?", "heading_note A");
+  expect(read_list(consents, "身份证号（必填）\n#1"), "1");
+  expect(read_list(consents, "身份证号,是否同意\n#1,是\n#1,否"), "stops",
+         "line 3: this person agrees");
+  expect(read_list(consents, "身份证号,备注\n#1,不同意", {.columns = "ignore=B"}), "1?",
+         "ignored_refusal B: “不同意”");
 }
 
 TEST_CASE("lists: no column of numbers is guessed") {
@@ -343,9 +389,10 @@ TEST_CASE("tables: hidden and struck-out rows wait for a choice") {
 TEST_CASE("tables: a title can change what the rows below it mean") {
   const std::string list =
       "一、增员\n姓名,身份证号\n甲,#1\n二、减员\n姓名,身份证号\n乙,#2\n（一）装配车间\n丙,#3";
-  expect(import_list(list), "1", "line 4; if it changes nothing: --rows use=4");
-  expect(import_list(list, {.rows = "use=4"}), "1 2 3");
-  expect(read_list(ends, list), "2 3");
+  expect(import_list(list), "1?", "line 4; if it changes nothing: --rows use=4");
+  expect(import_list(list, {.rows = "use=4,use=7"}), "1 2 3");
+  expect(import_list(list, {.rows = "ignore=7"}), "1");
+  expect(read_list(ends, list, {.rows = "ignore=7"}), "2 3");
   for (const char* text : {"减员名单\n姓名,身份证号\n甲,#1", "减员名单\n#1", "未授权人员\n#1",
                            "序号,姓名,身份证号,部门\n减员,,,装配\n1,甲,#1",
                            "姓名,身份证号\n减员名单（合计1人）\n甲,#1"}) {
@@ -508,7 +555,10 @@ class RandomList {
                         "备注"};
     add(heading);
     for (std::size_t groups = 1 + pick(4); groups > 0; --groups) {
-      if (pick(3) == 0) lines_.emplace_back("（一）装配车间");
+      if (pick(3) == 0) {
+        lines_.emplace_back("（一）装配车间");
+        asks_ = persons_ > 0;
+      }
       add_group();
       if (pick(3) == 0) add({"", "小计", "", "", "", fmt::format("{}人", persons_)});
       if (pick(3) == 0) lines_.emplace_back();
@@ -523,7 +573,9 @@ class RandomList {
     replace_all(text, "\n", one_of({"\n", "\r\n", "\r"}));
     return one_of({"", "\xEF\xBB\xBF"}) + text;
   }
-  std::string insured() const { return fmt::to_string(fmt::join(insured_, " ")); }
+  std::string insured() const {
+    return fmt::to_string(fmt::join(insured_, " ")) + (asks_ ? "?" : "");
+  }
   bool has_marked_rows() const { return has_marked_rows_; }
   TableChoices choices() const {
     return {.rows = fmt::format("hidden=ignore,struck=ignore,{}=通过", column_letters(order_[3]))};
@@ -573,6 +625,7 @@ class RandomList {
   Cells insured_;
   std::size_t persons_ = 0;
   bool has_marked_rows_ = false;
+  bool asks_ = false;
 };
 
 TEST_CASE("tables: a known list is read back from random layouts") {

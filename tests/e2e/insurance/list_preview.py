@@ -65,6 +65,8 @@ def check_script(net, product):
     check(("column_not_read", "C 电话") in facts(stop) and "1380000" not in str(stop), f"a script's log gets no particulars: {stop}")
     check(not has_agreed(net, product, PERSONS[1]), "nothing is recorded")
     accept = ["--accept", stop["fingerprint"]]
+    sections = write(net, "序号,姓名,身份证号", f"1,甲,{PERSONS[0]}", "另议人员,,", f"2,乙,{PERSONS[1]}", name="sections.csv")
+    check(("unknown_row", "3: “另议人员”") in facts(net.cli(OFFICER, *agreed(net, sections), fine=(2,))), "an unknown row asks")
     for what, command in (("another last day", agreed(net, file, *accept, to="2098-12-31")),
                           ("other rows", agreed(net, file, *accept, "--rows", "ignore=2")),
                           ("other bytes", agreed(net, write(net, *lines, "", name="other.csv"), *accept))):
@@ -92,7 +94,11 @@ def check_sender(net):
     check("--encoding" in net.cli(OFFICER, *agreed(net, file), fine=(1, 2))["message"], "the encoding is not guessed")
     save = [OFFICER, "sender", "save", "社区"]
     check("cannot be saved" in net.cli(*save, file, "--encoding", "UTF-16LE", "--rows", "ignore=3", fine=(1, 2))["message"], "lines are not saved")
-    net.cli(*save, file, "--encoding", "UTF-16LE", "--columns", "number=A,status=B")
+    options = [file, "--encoding", "UTF-16LE", "--columns", "number=A,status=B"]
+    check("--for" in net.cli(*save, *options, fine=(1, 2))["message"], "options need their purpose")
+    net.cli(*save, *options, "--for", "received")
+    net.cli(OFFICER, *agreed(net, file, "--sender", "社区"), fine=(1, 2))  # those of another purpose do not apply
+    net.cli(*save, *options, "--for", "agreed")
     check(net.cli(OFFICER, *agreed(net, file, "--sender", "社区"))["taken"] == 1, "the saved options apply")
     net.cli(OFFICER, *agreed(net, file), fine=(1, 2))
     net.cli(OFFICER, *agreed(net, file, "--sender", "nobody"), fine=(2,))
@@ -149,7 +155,8 @@ def check_bills(net):
     for number in range(4):
         again = net.cli(clerk, "discharge", bill(number, "utf-8"), "--encoding", "UTF-8")["discharges"][0]
         check(again["repeated"], f"the bill is the same as in UTF-8: {again}")
-    net.cli(clerk, "discharge", bill(0, "utf-8"), fine=(1, 2))
+    for more in ([], ["--sender", "his"]):
+        check("valid UTF-8" in net.cli(clerk, "discharge", bill(0, "utf-8"), *more, fine=(1, 2))["message"], "a saved encoding garbles no UTF-8")
 
 
 def test(make, options):

@@ -175,7 +175,7 @@ def check_saved_sender(net: Network) -> None:
     file.write_text(f"time,谁,patient\n{yesterday(7)},D1,1001\n", encoding="gb18030")
     command = [OFFICER, "access", "send", file, "--system", "own"]
     net.cli(*command, fine=(2,))
-    net.cli(OFFICER, "sender", "save", "old", file, "--columns", "reader=B")
+    net.cli(OFFICER, "sender", "save", "old", file, "--for", "log", "--columns", "reader=B")
     check(net.cli(*command, "--sender", "old")["accesses"] == 1, "a log is read with the saved options")
 
 

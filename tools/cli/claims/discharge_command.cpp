@@ -18,6 +18,7 @@
 #include "formats/input/dry_run.h"
 #include "formats/input/table.h"
 #include "net/http_target.h"
+#include "node/runtime/senders/senders.h"
 
 namespace baolian::cli {
 namespace {
@@ -31,6 +32,7 @@ struct DischargeOptions {
   std::optional<std::uint64_t> bill_version;
   std::optional<Hash> accept;
   std::string encoding;
+  std::string saved_encoding;  ///< if `encoding` is the sender's
   std::string sender;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
@@ -75,7 +77,7 @@ Result<void> add_saved_encoding(const Context& context, DischargeOptions& option
   const bool joins = !options.dry_run && options.files.size() > 1;
   if (!options.encoding.empty() || (options.sender.empty() && !joins)) return ok();
   TRY(const v1::Sender sender, saved_sender(context, options.sender));
-  options.encoding = sender.encoding;
+  options.encoding = options.saved_encoding = sender.encoding;
   return ok();
 }
 
@@ -88,6 +90,7 @@ Result<std::vector<Source>> read_files(const DischargeOptions& options) {
   for (const std::string& path : options.files) {
     auto bytes = fhir::read_bundle_file(path == "-" ? "/dev/stdin" : path);
     if (!bytes) return fail(bytes.error().code, path + ": " + bytes.error().context);
+    TRY(node::check_saved_encoding(options.saved_encoding, *bytes));
     // An export has an empty file for a type without resources.
     const auto is_empty = [&] { return bytes->find_first_not_of(" \t\r\n") == std::string::npos; };
     const bool has_several = options.files.size() > 1;

@@ -335,7 +335,8 @@ Result<input::ListOutcome> run_list(const Context& context, ImportOptions& optio
   TRY(const node::TableFile file, node::TableFile::of_path(options.file));
   // The check against a product's file needs no node.
   if (ProductId::from_hex_text(options.product) || !options.choices.sender.empty()) {
-    TRY(options.choices, with_sender(context, options.choices, file.open));
+    TRY(options.choices, with_sender(context, options.choices, file.open,
+                                     input::purpose_name(input::ListPurpose::imports)));
     rules.choices = options.choices;
   }
   const bool shows = tools::ProgressBar::is_wanted();
@@ -438,7 +439,7 @@ void add_import_command(CLI::App& policy_group, Context& context) {
       "监护人身份证号, 缴费方式, 缴费人证件号, 增减, 区县. The whole list is checked first. Bad "
       "lines go to\n"
       "FILE.refused.xlsx, and the exit code is then 1. Repeating the command insures nobody "
-      "twice.\nIf an unknown column has content, a terminal asks, and a script needs --accept.\n\n"
+      "twice.\nIf a column or row is not known, a terminal asks, and a script needs --accept.\n\n"
       "Examples:\n"
       "  baolian policy import list.xlsx --product 9a… --from 2027-01-01 --to 2027-12-31\n"
       "  baolian policy import list.csv --check --product product.json \\\n"

@@ -231,6 +231,10 @@ void print_taken(const json& answer) {
     print_filled(lines[i], "  line {line:d}: {reason}\n");
   }
   if (lines.size() > kRefusalsShown) fmt::print("  ... more with --json\n");
+  if (!lines.empty())
+    fmt::print(
+        "A refused line ends no agreement of an earlier list. Record a withdrawal with 'baolian "
+        "consent revoke'.\n");
 }
 
 void add_agreed(CLI::App& group, Context& context) {
@@ -242,8 +246,8 @@ void add_agreed(CLI::App& group, Context& context) {
       "it,\n"
       "the day on which this bureau first had the person on a list counts.\n"
       "For a child, a column such as 监护人身份证号 has the number of the guardian who agreed.\n"
-      "A terminal shows what was read, and asks. A script needs --accept if an unknown column has\n"
-      "content.\n\n"
+      "A terminal shows what was read, and asks. A script needs --accept if a column or row is\n"
+      "not known.\n\n"
       "Examples:\n  baolian consent agreed persons.csv --grantee 3f… --to 2028-12-31\n"
       "  baolian consent agreed - --grantee 3f… --to 2028-12-31 --agreed-on 2026-11-30 < list.txt");
   auto* options = add_action<AgreedOptions>(*command, context, take_list, print_taken);

@@ -23,7 +23,8 @@ Result<OpenList> open_list(const Context& context, const ListInput& list,
                            input::ListPurpose purpose) {
   TRY(const ledger::Genesis genesis, context.genesis());
   TRY(node::TableFile file, node::TableFile::of_path(list.file));
-  TRY(input::TableChoices choices, with_sender(context, list.choices, file.open));
+  TRY(input::TableChoices choices,
+      with_sender(context, list.choices, file.open, input::purpose_name(purpose)));
   input::ListUse use{purpose, std::move(choices), genesis.person_id_systems, genesis.minor_digits};
   TRY(input::ListReader reader, input::ListReader::open(file.open, use));
   return OpenList{std::move(file), std::move(use), std::move(reader)};
@@ -54,7 +55,8 @@ Result<void> confirm_preview(const ListInput& list, const node::TableFile& file,
     return stop(Errc::bad_argument, node::kUnknownColumns);
   fmt::print(stderr, "{}", facts_text(shown));
   if (asking == Asking::never && preview.needs_accept)
-    fmt::print(stderr, "An unknown column has content, so the import asks, or needs --accept {}\n",
+    fmt::print(stderr,
+               "A column, row or note is not known, so the import asks, or needs --accept {}\n",
                fingerprint.hex());
   if (!is_open || !has_person || (asking == Asking::for_unknown && !preview.needs_accept))
     return ok();

@@ -33,7 +33,7 @@ Result<OpenList> open_list(const Context& context, const ListInput& list,
 
 enum class Asking : std::uint8_t {
   never,        ///< nothing is sent
-  for_unknown,  ///< only if an unknown column has content
+  for_unknown,  ///< only if the preview needs an acceptance
   always,       ///< at a terminal; a script as for_unknown
 };
 /// Shows the preview. Returns: Errc::bad_argument unless a person agrees or --accept has its

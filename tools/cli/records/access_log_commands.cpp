@@ -20,7 +20,7 @@
 #include "ledger/genesis.h"
 #include "net/http_target.h"
 #include "node/runtime/api/api_answer.h"
-#include "node/runtime/senders/table_file.h"
+#include "node/runtime/senders/senders.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {
@@ -121,7 +121,8 @@ Result<json> report_system(const Context& context, const LogOptions& options) {
 
 Result<input::TableChoices> choices_for_file(const Context& context, const LogOptions& options,
                                              std::string_view bytes) {
-  return with_sender(context, options.table, node::TableFile::of_bytes(bytes, options.file).open);
+  return with_sender(context, options.table, node::TableFile::of_bytes(bytes, options.file).open,
+                     node::kLogPurpose);
 }
 
 Result<json> send_log(Context& context, LogOptions options) {

@@ -16,6 +16,7 @@ struct SaveSenderOptions {
   std::string name;
   std::string file;
   std::string member;
+  std::string purpose;
   input::TableChoices choices;
 };
 
@@ -40,7 +41,7 @@ Result<json> send_sender(const Context& context, const SaveSenderOptions& option
       of_sample.encoding =
           node::encoding_of_sender(v1::answer_of<v1::ListSenders>(known).senders, options.name);
     TRY(std::vector<std::string> heading, node::heading_of_sample(file.open, of_sample));
-    in.layout = {std::move(heading), choices.columns, choices.rows, choices.sheet};
+    in.layout = {std::move(heading), choices.columns, choices.rows, choices.sheet, options.purpose};
   }
   return context.call<v1::SaveSender>(in);
 }
@@ -50,7 +51,7 @@ void print_sender(const json& sender) {
   if (!exact_text_at(sender, "encoding").empty()) print_filled(sender, "  --encoding {encoding}\n");
   for (const json& member : sender.at("members")) fmt::print("  for member {}\n", short_id(member));
   for (const json& layout : sender.at("layouts")) {
-    fmt::print("  heading {}:", listed(layout.at("heading")));
+    fmt::print("  heading {}: --for {}", listed(layout.at("heading")), text_at(layout, "purpose"));
     for (const char* const option : {"columns", "rows", "sheet"}) {
       if (!exact_text_at(layout, option).empty())
         fmt::print(" --{} {}", option, text_at(layout, option));
@@ -76,9 +77,9 @@ Result<v1::Sender> saved_sender(const Context& context, const std::string& name)
 }
 
 Result<input::TableChoices> with_sender(const Context& context, input::TableChoices given,
-                                        const input::OpenTable& file) {
+                                        const input::OpenTable& file, std::string_view purpose) {
   TRY(const v1::Sender sender, saved_sender(context, given.sender));
-  return node::with_saved_choices(std::move(given), sender, file);
+  return node::with_saved_choices(std::move(given), sender, file, purpose);
 }
 
 void add_sender_commands(CLI::App& app, Context& context) {
@@ -86,17 +87,22 @@ void add_sender_commands(CLI::App& app, Context& context) {
 
   CLI::App& save = *group.add_subcommand("save", "Store options for a sender's files at the node");
   save.footer(
-      "--columns, --rows and --sheet apply to tables with the heading of FILE, and --encoding to "
-      "all\n"
-      "of the sender's lists, bills and logs. Commands apply them with --sender NAME, or by "
-      "default\n"
-      "for --member. For syslog, NAME is the host in the header; for a log program, its system.\n\n"
-      "Examples:\n  baolian sender save bank paid.csv --columns ignore=F --rows D=成功\n"
+      "--columns, --rows and --sheet apply to tables with the heading of FILE and the purpose "
+      "--for.\n"
+      "--encoding applies to all of the sender's lists, bills and logs.\n"
+      "Commands apply them with --sender NAME, or by default for --member.\n"
+      "For syslog, NAME is the host in the header; for a log program, its system.\n\n"
+      "Examples:\n  baolian sender save bank paid.csv --for received --columns ignore=F --rows "
+      "D=成功\n"
       "  baolian sender save his --encoding GB18030 --member 5c1e9a02");
   auto* options = add_action<SaveSenderOptions>(save, context, send_sender, print_sender);
   save.add_option("name", options->name, "of the sender")->required();
   save.add_option("file", options->file, "one of its tables; only the heading is stored");
   add_table_options(save, options->choices, {"number"});
+  save.add_option(
+      "--for", options->purpose,
+      "import, enrol, agreed, received, end, deaths, unpaid, no_consent, balances, payee,\n"
+      "or log (access logs and visits)");
   save.add_option("--member", options->member, "whose files are this sender's by default");
 
   CLI::App& list = *group.add_subcommand("list", "The senders and their options");

@@ -13,6 +13,6 @@ void add_sender_commands(CLI::App& app, Context& context);
 Result<v1::Sender> saved_sender(const Context& context, const std::string& name);
 /// Adds what the node has saved for `given.sender`, or else for the member.
 Result<input::TableChoices> with_sender(const Context& context, input::TableChoices given,
-                                        const input::OpenTable& file);
+                                        const input::OpenTable& file, std::string_view purpose);
 
 }  // namespace baolian::cli

@@ -76,6 +76,11 @@ export const factWords = defineWords({
   columns_read: ['已读取的列', 'Columns read'],
   column_not_read: ['未读取的列', 'Column not read'],
   unknown_column: ['未识别的列', 'Unknown column'],
+  unknown_row: ['未识别的行（行号及内容）', 'Unknown text in line'],
+  other_total: ['合计与实际人数不符（行号及内容）', 'The total is not the number of persons in line'],
+  heading_note: ['列名中的括号说明未被读取', 'The note in this heading is not read'],
+  ignored_refusal: ['被忽略的列含有与本次办理相反的内容', 'An ignored column contradicts the action'],
+  no_death_stated: ['该列未表明是身故', 'This column states no death'],
   skipped: ['已跳过', 'Skipped'],
 
   backup: ['备份时间', 'Backup'],

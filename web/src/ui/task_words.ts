@@ -72,7 +72,7 @@ export const kindWords = defineWords({
 
   recovering: ['节点恢复后补录', 'Enter what the restore has lost'],
   lab_doubts: ['结算文件有疑点', 'The file of bills has doubts'],
-  list_preview: ['名单中有未识别的列', 'The list has an unknown column'],
+  list_preview: ['名单中有未识别的内容', 'The list has something that is not known'],
 });
 
 const CLAIM_PAGE = ['请打开理赔办理。', 'Open the claim to work on it.'] as const;

@@ -109,9 +109,8 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
      "本行状态为空或与本次办理的业务不符"},
     {"contrary_title", "the line stands below a title that contradicts the command",
      "本行上方的标题或工作表名称与本次办理的业务不符；确需办理的，请删除该标题或本行的退回原因"},
-    {"note_in_name",
-     "the name has a note in brackets; remove it, or take the line with --rows use=LINE",
-     "姓名后附有括号备注，请核实后删除"},
+    {"note_in_name", "the name has a note; remove it, or take the line with --rows use=LINE",
+     "姓名后附有备注，请核实后删除"},
     {"not_in_money",
      "the line does not say that the premium is paid in money; baolian policy import debits "
      "personal accounts",

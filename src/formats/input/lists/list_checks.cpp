@@ -72,12 +72,21 @@ LineNote ListReader::check_row(ListRow& row) {
   if (LineNote note = check_payment(row)) return note;
   if (row.is_confirmed) return {};
   if (section_) {
+    // The title is understood, since it refuses its rows.
+    std::erase_if(doubts_, [place = fmt::format("{}:", section_->line)](const ListDoubt& one) {
+      return one.text.starts_with(place);
+    });
     return {LineCode::contrary_title,
             section_->line == 0
                 ? "the sheet's title; to read it all the same, name it with --sheet"
                 : fmt::format("line {0}; if it changes nothing: --rows use={0}", section_->line)};
   }
-  if (has_note_in_brackets(cell(row, ListColumn::name))) return {LineCode::note_in_name};
+  // 成功 and 增保 are also given names.
+  const Says of_notes =
+      (rules_->other_changes | rules_->no) & ~(says::kJoins | says::kPaid | says::kAgreed);
+  const std::string_view name = cell(row, ListColumn::name);
+  if (has_note_in_brackets(name) || (values_in_text(name) & of_notes) != 0)
+    return {LineCode::note_in_name};
   return check_unread(row.row);
 }
 
@@ -166,6 +175,66 @@ void ListReader::doubt_empty_changes() {
         marks.empty_line,
         fmt::format("an empty cell in {}, which marks others as leaving", in_column(column)),
         fmt::format("--columns change={0} or ignore={0}", column_letters(column)));
+  }
+}
+
+/// A note can turn the meaning of a heading: 状态（是否撤回）, 身份证号（未授权）.
+void ListReader::doubt_heading_notes() {
+  const std::string named = normalized(use_.choices.columns) + ",";
+  for (const ListColumn column : {ListColumn::number, ListColumn::name, ListColumn::status}) {
+    for (const std::size_t i : heading_.of(column)) {
+      const std::string_view title = heading_.row.cell(i);
+      const std::string choice =
+          fmt::format("{}={},", meaning_of(column, use_.purpose), column_letters(i));
+      if (!has_note_in_brackets(title) || named.find(normalized(choice)) != std::string::npos)
+        continue;
+      if (column == ListColumn::status ||
+          (values_in_text(title) & (rules_->other_changes | rules_->no)) != 0)
+        doubt("heading_note", fmt::format("{}: “{}”", column_letters(i), shown_cell(title)));
+    }
+  }
+}
+
+void ListReader::note_statement(const ListRow& row) {
+  if (use_.purpose == ListPurpose::consents && !row.person.empty()) {
+    const std::size_t person = std::hash<std::string>{}(row.person);
+    if (!row.note) agreed_.push_back(person);
+    if (row.note.code == LineCode::other_status || row.note.code == LineCode::contrary_title)
+      denied_.emplace(person, row.row.line);
+  }
+  if (use_.purpose != ListPurpose::deaths || row.note) return;
+  const auto is_of_deaths = [this](std::size_t i) {
+    return kind_of_heading(heading_.row.cell(i)) == "death_day";
+  };
+  if (std::ranges::any_of(heading_.of(ListColumn::to), is_of_deaths)) return;
+  const auto says_death = [](const std::string& text) {
+    return (value_of_cell(text) & says::kDies) != 0;
+  };
+  if (std::ranges::any_of(row.row.cells, says_death)) {
+    states_death_ = true;
+  } else if (!row.is_confirmed) {
+    lines_without_death_.push_back(row.row.line);
+  }
+}
+
+/// 减员 and 停保日期 do not say that a person died. A list without days and changes says nothing, so
+/// the command's reason counts.
+void ListReader::doubt_statements() {
+  TableNotes& all = sheet_.notes();
+  if (states_death_) {
+    for (const std::size_t line : lines_without_death_)
+      all.doubt_line(line, "no death is stated, as it is in other lines",
+                     "--rows ignore={}, or if they died: --rows use={}");
+  } else if (!lines_without_death_.empty()) {
+    for (const ListColumn column : {ListColumn::to, ListColumn::change}) {
+      for (const std::size_t i : heading_.of(column))
+        doubt("no_death_stated",
+              fmt::format("{}: “{}”", column_letters(i), shown_cell(heading_.row.cell(i))));
+    }
+  }
+  for (const std::size_t person : agreed_) {
+    if (const auto found = denied_.find(person); found != denied_.end())
+      all.doubt_line(found->second, "this person agrees in another line", "remove the wrong line");
   }
 }
 

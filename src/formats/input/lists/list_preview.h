@@ -45,7 +45,19 @@ struct UnreadColumn {
   void add(std::string_view cell);
 };
 
+struct ListDoubt {
+  std::string kind = {};
+  std::string text = {};
+
+  FIELDS(ListDoubt){
+      FIELD(kind, at_most(UINT32_MAX),
+            "`unknown_row`, `other_total`, `heading_note`, `ignored_refusal` or `no_death_stated`"),
+      FIELD(text, at_most(UINT32_MAX), "the line or column, and what it says"),
+  };
+};
+
 struct ListPreview {
+  std::string purpose = {};
   std::string action = {};
   std::string file = {};
   std::string encoding = {};
@@ -54,11 +66,13 @@ struct ListPreview {
   std::vector<ReadColumn> columns = {};
   std::vector<UnreadColumn> unread = {};
   std::vector<std::string> skipped = {};
+  std::vector<ListDoubt> doubts = {};
   bool needs_accept = false;
   Hash fingerprint = {};
   std::vector<std::string> heading = {};
 
   FIELDS(ListPreview){
+      FIELD(purpose, at_most(UINT32_MAX), "for a `layout` of /v1/senders"),
       FIELD(action, at_most(UINT32_MAX), "what is done with the persons, in English"),
       FIELD(file, at_most(UINT32_MAX), "its name, which is not read"),
       FIELD(encoding, at_most(UINT32_MAX), "of a text; `xlsx` for a workbook"),
@@ -67,7 +81,8 @@ struct ListPreview {
       FIELD(columns, at_most(UINT32_MAX), "that are read"),
       FIELD(unread, at_most(UINT32_MAX), "the other columns that have content"),
       FIELD(skipped, list_of_bytes(UINT32_MAX, UINT32_MAX), "sheets and rows"),
-      FIELD(needs_accept, "an unknown column has content"),
+      FIELD(doubts, at_most(UINT32_MAX), "what may change the list's meaning; the first 20"),
+      FIELD(needs_accept, "an unknown column has content, or there are doubts"),
       FIELD(fingerprint, "of the file's bytes, the options and this preview, for `accept`"),
       FIELD(heading, list_of_bytes(UINT32_MAX, UINT32_MAX),
             "of a check with options: for a `layout` of /v1/senders"),

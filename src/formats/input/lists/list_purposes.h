@@ -50,6 +50,14 @@ enum class ListPurpose : std::uint8_t {
   codes,  ///< one-time codes beside the numbers
 };
 
+/// By ListPurpose, as `sender save --for` takes them.
+inline constexpr std::array<std::string_view, 11> kListPurposeNames{
+    "import", "enrol",      "agreed",   "received", "end",  "deaths",
+    "unpaid", "no_consent", "balances", "payee",    "codes"};
+constexpr std::string_view purpose_name(ListPurpose purpose) {
+  return kListPurposeNames.at(static_cast<std::size_t>(purpose));
+}
+
 struct PurposeRules {
   /// Besides number, name, change and status.
   std::vector<ListColumn> reads{};

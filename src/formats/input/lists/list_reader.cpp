@@ -4,8 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
+#include "core/normalized_text.h"
 #include "formats/input/table.h"
 #include "formats/input/table_cells.h"
 
@@ -34,6 +36,38 @@ bool has_same_texts(const Cells& one, const Cells& other) {
          });
 }
 
+std::string quoted_row(const SheetRow& row) {
+  Cells texts = row.cells;
+  std::erase(texts, "");
+  std::string out = shown_cell(fmt::to_string(fmt::join(texts, " ")));
+  std::ranges::replace(out, ';', ',');  // it separates the parts of a message
+  return out;
+}
+
+/// It begins with a field of a form, such as "填表人：" or "单位：".
+bool is_footer(const Cells& cells) {
+  const auto first = std::ranges::find_if_not(cells, &std::string::empty);
+  if (first == cells.end()) return false;
+  const std::string text = normalized(*first);
+  const std::size_t colon = text.find(':');
+  const std::string_view kind = kind_of_heading(text.substr(0, colon));
+  return kind == "footer" ||
+         (kind == "particular" && (colon != std::string::npos || count_filled(cells) == 1));
+}
+
+/// The 5 of "合计 5人".
+std::optional<std::size_t> stated_persons(const Cells& cells) {
+  for (const std::string& cell : cells) {
+    const std::string text = normalized(cell);
+    const std::string before = text.substr(0, text.rfind("人"));
+    const std::size_t begin = before.find_last_not_of("0123456789,") + 1;  // npos + 1 is 0
+    std::string digits = before.substr(begin);
+    std::erase(digits, ',');
+    if (before != text && !digits.empty()) return std::strtoul(digits.c_str(), nullptr, 10);
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 ListReader::ListReader(Sheet sheet, ListUse use)
@@ -49,6 +83,7 @@ Result<ListReader> ListReader::open(const OpenTable& open, ListUse use) {
   if (out.sheet_.heading() && !out.heading_.has(ListColumn::number))
     return no_column_of_numbers(out.use_.purpose);
   out.take_title(0, {out.sheet_.title()});
+  out.doubt_heading_notes();
   return out;
 }
 
@@ -130,13 +165,38 @@ Says ListReader::take_title(std::size_t line, const Cells& cells) {
 
 void ListReader::skip(const SheetRow& row, std::string_view why) {
   constexpr std::size_t kTitlesQuoted = 20;
-  Cells texts = row.cells;
-  std::erase(texts, "");
-  std::string quoted = shown_cell(fmt::to_string(fmt::join(texts, " ")));
-  std::ranges::replace(quoted, ';', ',');  // it separates the parts of a message
+  const std::string quoted = quoted_row(row);
   const bool quotes = count_digits(quoted) < quoted.size() && titles_quoted_++ < kTitlesQuoted;
   sheet_.notes().leave_out(row.line,
                            quotes ? fmt::format("{} “{}”", why, quoted) : std::string(why));
+}
+
+void ListReader::doubt(std::string_view kind, std::string text) {
+  constexpr std::size_t kDoubtsShown = 20;
+  if (doubts_.size() < kDoubtsShown && std::ranges::count(doubts_, text, &ListDoubt::text) == 0)
+    doubts_.push_back({std::string(kind), std::move(text)});
+}
+
+/// A text between or below persons may say something about them.
+void ListReader::doubt_text_row(const SheetRow& row, bool is_total) {
+  const std::string text = quoted_row(row);
+  if (count_digits(text) == text.size()) return;
+  const std::size_t of_section = std::exchange(rows_of_section_, 0);
+  if (rows_ == 0 || sheet_.chosen().of_line(row.line) != RowChoices::Choice::ask) return;
+  const Says contrary = rules_->other_changes | rules_->no;
+  const bool is_neutral = (values_in_text(text) & contrary) == 0;
+  if (is_neutral && is_total) {
+    const std::size_t stated = stated_persons(row.cells).value_or(rows_);
+    if (stated != rows_ && stated != of_section)
+      doubt("other_total",
+            fmt::format("{}: “{}” ≠ {}", row.line, text, of_section == 0 ? rows_ : of_section));
+    return;
+  }
+  const std::size_t ordinal = text.find("、");
+  const Says whole = value_of_cell(
+      ordinal == std::string::npos ? text : text.substr(ordinal + std::size("、") - 1));
+  if (!is_neutral || (!is_footer(row.cells) && (whole & (rules_->changes | rules_->yes)) == 0))
+    doubt("unknown_row", fmt::format("{}: “{}”", row.line, text));
 }
 
 /// Requires: the row has no valid number.
@@ -161,7 +221,16 @@ bool ListReader::is_skipped(const SheetRow& row) {
                         (title & (rules_->changes | rules_->other_changes | rules_->no)) != 0;
   const bool has_person = !heading_.cell(row.cells, ListColumn::number).empty() ||
                           !heading_.cell(row.cells, ListColumn::name).empty();
-  if (has_person && !is_total && !is_title && row.marks.from_left.size() < 2) return false;
+  if (has_person && !is_total && !is_title && !is_footer(row.cells) &&
+      row.marks.from_left.size() < 2) {
+    // Alone at the left, a name cannot be told from a title.
+    const bool is_alone =
+        count_filled(row.cells) == 1 && count_digits(row.cell(0)) * 2 < row.cell(0).size();
+    if (is_alone && rows_ > 0 && sheet_.chosen().of_line(row.line) == RowChoices::Choice::ask)
+      doubt("unknown_row", fmt::format("{}: “{}”", row.line, quoted_row(row)));
+    return false;
+  }
+  doubt_text_row(row, is_total);
   if (row.is_data) skip(row, "title or note");
   return true;
 }
@@ -179,6 +248,11 @@ void ListReader::note_unread(const SheetRow& row) {
   for (std::size_t i = 0; i < row.cells.size(); ++i) {
     if (!row.cells[i].empty() && !notes().is_used(i) && !sheet_.chosen().only.contains(i))
       unread_[i].add(row.cells[i]);
+    // A saved choice was made for another week's cells.
+    if (notes().is_ignored(i) && (value_of_cell(row.cells[i]) & values_in_text(row.cells[i]) &
+                                  (rules_->other_changes | rules_->no)) != 0)
+      doubt("ignored_refusal",
+            fmt::format("{}: “{}”", column_letters(i), shown_cell(row.cells[i])));
   }
 }
 
@@ -205,10 +279,14 @@ Result<ListRow> ListReader::take(SheetRow row) {
   if (out.is_skipped) return out;
   if (!heading_.has(ListColumn::number) && out.row.is_data) TRY(find_bare_numbers(out.row));
   out.note = read_number(out);
-  out.is_skipped = (out.person.empty() && is_skipped(out.row)) || !out.row.is_data;
-  if (out.is_skipped) return ListRow{.row = std::move(out.row), .is_skipped = true};
+  const bool is_text = out.person.empty() && is_skipped(out.row);
+  rows_ += is_text ? 0U : 1U;
+  rows_of_section_ += is_text ? 0U : 1U;
+  if (is_text || !out.row.is_data) return ListRow{.row = std::move(out.row), .is_skipped = true};
   if (!out.note) out.note = was_below_title ? LineNote{LineCode::contrary_title} : check_row(out);
-  if (!out.is_skipped) note_unread(out.row);
+  if (out.is_skipped) return out;
+  note_unread(out.row);
+  note_statement(out);
   return out;
 }
 
@@ -220,6 +298,7 @@ Result<std::optional<ListRow>> ListReader::next_row() {
   TRY(std::optional<SheetRow> row, sheet_.next_unchecked());
   if (!row) {
     doubt_empty_changes();
+    doubt_statements();
     TRY(notes().check());
     return std::optional<ListRow>{};
   }
@@ -243,19 +322,26 @@ void ListReader::refuse(ListRow& row, LineNote why) {
 }
 
 ListPreview ListReader::preview() const {
-  ListPreview out{.file = printable(sheet_.name()),
+  ListPreview out{.purpose = std::string(purpose_name(use_.purpose)),
+                  .file = printable(sheet_.name()),
                   .encoding = sheet_.encoding(),
                   .persons = persons_,
                   .refused = refused_,
-                  .skipped = notes().left_out()};
+                  .skipped = notes().left_out(),
+                  .doubts = doubts_,
+                  .needs_accept = !doubts_.empty()};
   const auto title_of = [this](std::size_t i) { return shown_cell(heading_.row.cell(i)); };
   std::map<std::size_t, std::string_view> read;
   for (const auto& filter : sheet_.chosen().only) read[filter.first] = "rows";
   for (const ListColumn column : columns_read_for(use_.purpose)) {
     for (const std::size_t i : heading_.of(column)) read[i] = meaning_of(column, use_.purpose);
   }
-  for (const auto& [i, meaning] : read)
-    out.columns.push_back({column_letters(i), title_of(i), std::string(meaning)});
+  for (const auto& [i, meaning] : read) {
+    std::string title = title_of(i);
+    if (const auto& only = sheet_.chosen().only; only.contains(i))
+      title += " = " + shown_cell(fmt::to_string(fmt::join(only.at(i), "/")));
+    out.columns.push_back({column_letters(i), std::move(title), std::string(meaning)});
+  }
   for (const auto& [i, values] : unread_) {
     UnreadColumn& column = out.unread.emplace_back(values);
     column.letter = column_letters(i);

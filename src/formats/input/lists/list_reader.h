@@ -11,6 +11,7 @@
 /// As with a Sheet, a stop comes in place of the end, so act on no row before the end.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -88,6 +89,9 @@ class ListReader {
   bool is_skipped(const SheetRow& row);
   Says take_title(std::size_t line, const Cells& cells);
   void skip(const SheetRow& row, std::string_view why);
+  void doubt_text_row(const SheetRow& row, bool is_total);
+  void doubt(std::string_view kind, std::string text);
+  void doubt_heading_notes();
   void note_unread(const SheetRow& row);
   bool is_known(std::size_t column) const;
   // list_checks.cpp: why such a row is refused
@@ -98,6 +102,8 @@ class ListReader {
   LineNote check_unread(const SheetRow& row);
   LineNote check_payment(ListRow& row);
   void doubt_empty_changes();
+  void note_statement(const ListRow& row);
+  void doubt_statements();
 
   OpenTable file_;  ///< may own the bytes that the sheet reads
   Sheet sheet_;
@@ -112,6 +118,13 @@ class ListReader {
   bool marks_joiners_ = false;
   bool is_below_leaver_ = false;
   std::vector<std::size_t> empty_below_leaver_;
+  std::vector<ListDoubt> doubts_;
+  std::size_t rows_ = 0;  ///< of persons, also those that are refused or left out
+  std::size_t rows_of_section_ = 0;
+  bool states_death_ = false;  ///< a row's value does
+  std::vector<std::size_t> lines_without_death_;
+  std::deque<std::size_t> agreed_;             ///< hashes of persons
+  std::map<std::size_t, std::size_t> denied_;  ///< the line, by such a hash
   std::size_t titles_quoted_ = 0;
   std::uint64_t persons_ = 0;
   std::uint64_t refused_ = 0;

@@ -61,7 +61,8 @@ Result<CheckedUpload> check_upload(const ApiCall& call, const v1::ImportPolicies
                                    const api::EnrolledProduct& product, const Bytes& file) {
   if (file.size() > kUploadBytesMax) return upload_too_large();
   TRY(input::ListOptions options, read_list_options(call, in, product));
-  TRY(options.choices, api::with_sender(call, options.choices, as_text(file)));
+  TRY(options.choices, api::with_sender(call, options.choices, as_text(file),
+                                        input::purpose_name(input::ListPurpose::imports)));
   const UploadedList upload{TableFile::of_bytes(as_text(file), in.file_name.value_or("the file")),
                             options.choices, in.accept, in.check};
   TRY(input::PersonList list,

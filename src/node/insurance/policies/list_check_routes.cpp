@@ -52,15 +52,15 @@ Result<std::string> check_person_list(const ApiCall& call, const CheckList::In& 
     return fail(Errc::limit_exceeded,
                 "a list in a request has at most 2 MiB; " + std::string(kCheckedListLimits.advice));
   }
-  TRY(const input::TableChoices choices,
-      api::with_sender(call, {in.columns, in.rows, in.sheet, in.encoding, in.sender},
-                       as_text(bytes)));
-  const UploadedList upload{TableFile::of_bytes(as_text(bytes), in.file_name.value_or("the file")),
-                            choices, in.accept, in.preview};
-  const ledger::Genesis& genesis = call.services.genesis;
   const auto purpose = in.purpose == "agreed"   ? input::ListPurpose::consents
                        : in.purpose == "deaths" ? input::ListPurpose::deaths
                                                 : input::ListPurpose::premiums;
+  TRY(const input::TableChoices choices,
+      api::with_sender(call, {in.columns, in.rows, in.sheet, in.encoding, in.sender},
+                       as_text(bytes), input::purpose_name(purpose)));
+  const UploadedList upload{TableFile::of_bytes(as_text(bytes), in.file_name.value_or("the file")),
+                            choices, in.accept, in.preview};
+  const ledger::Genesis& genesis = call.services.genesis;
   TRY(input::ListReader list,
       input::ListReader::open(upload.file.open, {purpose, choices, genesis.person_id_systems,
                                                  genesis.minor_digits, kCheckedListLimits}));

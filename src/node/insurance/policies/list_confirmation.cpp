@@ -37,6 +37,7 @@ std::vector<TaskFact> facts_of_preview(const input::ListPreview& preview, bool w
           fmt::format(": “{}”{}", fmt::join(one.values, "”, “"), one.has_more ? " and more" : "");
     out.push_back({one.is_known ? "column_not_read" : "unknown_column", std::move(text)});
   }
+  for (const input::ListDoubt& one : preview.doubts) out.push_back({one.kind, one.text});
   for (const std::string& one : preview.skipped) out.push_back({"skipped", one});
   return out;
 }

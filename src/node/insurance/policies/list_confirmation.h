@@ -9,10 +9,10 @@
 namespace baolian::node {
 
 inline constexpr std::string_view kUnknownColumns =
-    "the list has a column that is not known, so nothing was sent. If it changes nothing, accept "
-    "the preview, or leave it out with --columns ignore=LETTER; 'baolian sender save' keeps that "
-    "choice. Otherwise say what it means, as in --columns status=LETTER, or choose rows with "
-    "--rows";
+    "the list has a column, row or note that is not known, so nothing was sent. If it changes "
+    "nothing, accept the preview. Otherwise correct the file, or use options such as --columns "
+    "status=LETTER, --columns ignore=LETTER and --rows ignore=LINES; 'baolian sender save' keeps "
+    "the choices for columns";
 
 /// The task's subject is a hash of the file's bytes, the choices and the preview, without the
 /// file's name. `preview.action` must name the command's other options.
@@ -32,8 +32,8 @@ struct UploadedList {
   std::optional<Hash> accept;
   bool is_only_shown = false;
 
-  /// Sets the fingerprint and the heading. Returns: as StaffTasks::confirm(), for an unknown column
-  /// with content or another fingerprint.
+  /// Sets the fingerprint and the heading. Returns: as StaffTasks::confirm(), if the preview
+  /// needs an acceptance, or has another fingerprint.
   Result<void> confirm(const ApiCall& call, input::ListPreview& preview) const;
 };
 

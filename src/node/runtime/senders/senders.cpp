@@ -1,10 +1,14 @@
 #include "node/runtime/senders/senders.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
 #include "formats/fhir/text_encoding.h"
+#include "formats/input/lists/list_purposes.h"
 #include "formats/input/table_cells.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/services.h"
@@ -58,7 +62,12 @@ Result<v1::TableLayout> checked_layout(const v1::LayoutInput& in) {
                 "use= and ignore= of --rows cannot be saved: these lines have other content in the "
                 "next file");
   }
-  return v1::TableLayout{in.heading, in.columns, in.rows, in.sheet};
+  if (in.purpose != kLogPurpose && std::ranges::count(input::kListPurposeNames, in.purpose) == 0) {
+    return fail(Errc::bad_argument,
+                fmt::format("options are saved for one purpose; name it with --for: {} or {}",
+                            fmt::join(input::kListPurposeNames, ", "), kLogPurpose));
+  }
+  return v1::TableLayout{in.heading, in.columns, in.rows, in.sheet, in.purpose};
 }
 
 Result<void> change_sender(v1::Sender& sender, const v1::SaveSender::In& in) {
@@ -71,7 +80,8 @@ Result<void> change_sender(v1::Sender& sender, const v1::SaveSender::In& in) {
   if (in.layout) {
     TRY(v1::TableLayout layout, checked_layout(*in.layout));
     std::erase_if(sender.layouts, [&](const v1::TableLayout& one) {
-      return compared_heading(one.heading) == compared_heading(layout.heading);
+      return one.purpose == layout.purpose &&
+             compared_heading(one.heading) == compared_heading(layout.heading);
     });
     sender.layouts.push_back(std::move(layout));
   }
@@ -149,16 +159,28 @@ std::string encoding_of_sender(const std::vector<v1::Sender>& senders, std::stri
 }
 
 input::TableChoices with_saved_choices(input::TableChoices given, const v1::Sender& sender,
-                                       const input::OpenTable& file) {
+                                       const input::OpenTable& file, std::string_view purpose) {
   if (given.encoding.empty()) given.encoding = sender.encoding;
   for (const v1::TableLayout& layout : sender.layouts) {
-    if (!has_layout(file, layout, given)) continue;
+    if (layout.purpose != purpose || !has_layout(file, layout, given)) continue;
     given.columns = joined_choices(layout.columns, given.columns);
     given.rows = joined_choices(layout.rows, given.rows);
     if (given.sheet.empty()) given.sheet = layout.sheet;
     break;
   }
   return given;
+}
+
+Result<void> check_saved_encoding(std::string_view saved, std::string_view file) {
+  const bool is_ascii =
+      std::ranges::all_of(file, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+  if (saved.empty() || input::is_any(normalized(saved), {"UTF-8", "UTF8"}) || is_ascii ||
+      !is_utf8(file) || !fhir::take_byte_order_mark(file).empty())
+    return ok();
+  return fail(Errc::bad_json,
+              fmt::format("the file is valid UTF-8, but {} is saved for its sender; name its "
+                          "encoding with --encoding, in a request with ?encoding=",
+                          saved));
 }
 
 Result<std::vector<std::string>> heading_of_sample(const input::OpenTable& file,
@@ -205,10 +227,11 @@ std::vector<ApiRoute> sender_routes() {
 }
 
 Result<input::TableChoices> api::with_sender(const ApiCall& call, input::TableChoices given,
-                                             std::string_view file) {
+                                             std::string_view file, std::string_view purpose) {
   TRY(std::vector<v1::Sender> all, saved_senders(call.services.store));
   TRY(const v1::Sender sender, choose_sender(std::move(all), given.sender, call.member.member.id));
-  return with_saved_choices(std::move(given), sender, TableFile::of_bytes(file, "the file").open);
+  return with_saved_choices(std::move(given), sender, TableFile::of_bytes(file, "the file").open,
+                            purpose);
 }
 
 Result<std::optional<std::string>> api::converted_body(const ApiCall& call) {
@@ -221,6 +244,7 @@ Result<std::optional<std::string>> api::converted_body(const ApiCall& call) {
   const std::string encoding = given("encoding").empty() ? sender.encoding : given("encoding");
   if (encoding.empty()) return std::optional<std::string>();
   TRY(fhir::check_encoding(encoding));
+  if (given("encoding").empty()) TRY(check_saved_encoding(encoding, call.http.body));
   auto text = fhir::to_utf8(call.http.body, encoding);
   if (text) return std::optional(*std::move(text));
   // Staff get a task for a damaged bill, which may be a correction.

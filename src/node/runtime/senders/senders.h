@@ -14,6 +14,8 @@ struct StoredSender {
 
   FIELDS(StoredSender){FIELD(sender, "as it is listed")};
 };
+/// The purpose of tables that are no lists of persons.
+inline constexpr std::string_view kLogPurpose = "log";
 /// By a hash of the normalized name.
 inline constexpr Table<Hash, StoredSender> kSenders{179, "senders", TableClass::work};
 
@@ -26,9 +28,11 @@ Result<v1::Sender> choose_sender(std::vector<v1::Sender> senders, std::string_vi
 /// Empty if none is saved.
 std::string encoding_of_sender(const std::vector<v1::Sender>& senders, std::string_view name);
 
-/// Adds the sender's encoding, and its options for the file's heading. `given` counts more.
+/// Adds the sender's encoding, and its options for the file's heading and this purpose: the rows that one command takes are those that its opposite must leave. `given` counts more.
 input::TableChoices with_saved_choices(input::TableChoices given, const v1::Sender& sender,
-                                       const input::OpenTable& file);
+                                       const input::OpenTable& file, std::string_view purpose);
+/// Returns: Errc::bad_json if the file is valid UTF-8 and not ASCII, although another encoding is saved for its sender.
+Result<void> check_saved_encoding(std::string_view saved, std::string_view file);
 /// The heading of a sample: the row that `choices` names, or else the widest one without a number.
 Result<std::vector<std::string>> heading_of_sample(const input::OpenTable& file,
                                                    const input::TableChoices& choices);
@@ -39,7 +43,8 @@ namespace api {
 
 /// The choices of a request for its file, with those of `given.sender`.
 Result<input::TableChoices> with_sender(const ApiCall& call, input::TableChoices given,
-                                        std::string_view file);
+                                        std::string_view file,
+                                        std::string_view purpose = kLogPurpose);
 /// The body of a request in UTF-8, according to its parameters `encoding` and `sender`. nullopt:
 /// its reader takes it as it is, since it has no such encoding, or is damaged.
 Result<std::optional<std::string>> converted_body(const ApiCall& call);

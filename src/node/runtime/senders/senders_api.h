@@ -17,6 +17,7 @@ struct TableLayout {
   std::string columns = {};
   std::string rows = {};
   std::string sheet = {};
+  std::string purpose = {};
 
   FIELDS(TableLayout){
       FIELD(heading, list_of_bytes(8'192, 8'192),
@@ -24,6 +25,7 @@ struct TableLayout {
       FIELD(columns, at_most(65'536), "as --columns"),
       FIELD(rows, at_most(65'536), "as --rows"),
       FIELD(sheet, at_most(65'536), "as --sheet"),
+      FIELD(purpose, at_most(32), "for which the options apply"),
   };
 };
 
@@ -38,7 +40,7 @@ struct Sender {
             "also the host in its syslog messages, or its log program's system"),
       FIELD(encoding, at_most(32), "of all its files; empty: none is saved"),
       FIELD(members, at_most(1'000), "whose files are this sender's unless they name another"),
-      FIELD(layouts, at_most(20), "one for each heading"),
+      FIELD(layouts, at_most(20), "one for each heading and purpose"),
   };
 };
 
@@ -69,12 +71,15 @@ struct LayoutInput {
   std::string columns = {};
   std::string rows = {};
   std::string sheet = {};
+  std::string purpose = {};
 
   FIELDS(LayoutInput){
       INPUT(heading, "the cells of the table's heading"),
       INPUT(columns, "as --columns", .max = 4'096),
       INPUT(rows, "as --rows, without the numbers of lines below the heading", .max = 4'096),
       INPUT(sheet, "as --sheet", .max = 255),
+      INPUT(purpose, "needed: that of a list's preview, or `log` for access logs and visits",
+            .max = 32),
   };
 };
 
@@ -97,7 +102,7 @@ struct SaveSender {
         INPUT(name, "of the sender", .is_required = true, .max = 255),
         INPUT(encoding, "of all its files and syslog messages, such as GB18030", .max = 32),
         INPUT(member, "whose files are this sender's unless they name another"),
-        INPUT(layout, "replaces the options for this heading"),
+        INPUT(layout, "replaces the options for this heading and purpose"),
     };
   };
   using Out = Sender;

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { badInput, type Client, defineWords, listed, normalized, type PostAnswer, useWrite, wordFor } from '../../core';
-import { Checkbox, type Choices, Form, LeftOut, Notice, TextField, WriteButton, WriteState } from '../../ui';
+import { Checkbox, type Choices, factWords, Form, LeftOut, Notice, TextField, WriteButton, WriteState } from '../../ui';
 
 export type ListPreview = PostAnswer<'/v1/lists/check'>['preview'];
 
@@ -13,10 +13,10 @@ const words = defineWords({
   unknown: ['未识别', 'unknown'],
   empty: ['（空）', '(empty)'],
   unknownAdvice: [
-    '名单中有未识别的列，其内容不会影响办理。如该列表示是否同意、是否缴费或增减员，请先指定列或筛选行。',
-    'An unknown column has content, and the node does not act on it. If it says who agreed, paid or left, choose columns or rows first.',
+    '名单中有未识别的内容，办理时不予考虑。如涉及是否同意、是否缴费或增减员，请先修改名单、指定列或筛选行。',
+    'The node does not act on what it does not know. If that says who agreed, paid or left, correct the list or choose columns or rows first.',
   ],
-  accept: ['已核对未识别的列，不影响办理', 'I have checked the unknown columns: they change nothing'],
+  accept: ['已核对未识别的列及其他提示，不影响办理', 'I have checked the unknown columns and texts: they change nothing'],
   keep: ['保存这些设置，供同一来源的名单使用', 'Save these choices for lists of the same sender'],
   name: ['来源名称', 'Name of the sender'],
   nameMissing: ['请填写来源名称。', 'Type a name for the sender.'],
@@ -24,13 +24,13 @@ const words = defineWords({
   saved: ['已保存。下次选择该来源即可。', 'Saved. Select this sender for its next list.'],
 });
 
-function SaveSender({ heading, choices }: { heading: string[]; choices: Choices }) {
+function SaveSender({ of: { heading, purpose }, choices }: { of: ListPreview; choices: Choices }) {
   const [name, setName] = useState(choices.sender);
   const write = useWrite();
   const { columns, rows, sheet, encoding } = choices;
   const save = async (client: Client) => {
     if (!normalized(name)) throw badInput(words.nameMissing);
-    const layout = columns || rows || sheet ? { heading, columns, rows, sheet } : undefined;
+    const layout = columns || rows || sheet ? { heading, columns, rows, sheet, purpose } : undefined;
     await client.post('/v1/senders', { body: { name: normalized(name), encoding: encoding || undefined, layout } });
   };
   if (!(columns || rows || sheet || encoding)) return null;
@@ -93,11 +93,16 @@ export function PreviewOfList({ of, choices, meanings, acceptance }: Props) {
       {of.encoding && <p class="small soft">{words.encoding(of.encoding)}</p>}
       {of.needs_accept && (
         <Notice tone="warn">
+          {of.doubts.map(({ kind, text }) => (
+            <p key={text}>
+              {wordFor(factWords, kind)} <span translate={false}>{text}</span>
+            </p>
+          ))}
           <p>{words.unknownAdvice}</p>
           <Checkbox label={words.accept} {...acceptance.box} />
         </Notice>
       )}
-      <SaveSender heading={of.heading} choices={choices} />
+      <SaveSender of={of} choices={choices} />
     </div>
   );
 }
