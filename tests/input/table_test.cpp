@@ -327,7 +327,11 @@ TEST_CASE("lists: no refusal of a consent is passed over") {
   expect(read_list(consents, "身份证号（未授权）\n#1"), "1?", "heading_note A");
   expect(read_list(consents, "身份证号（必填）\n#1"), "1");
   expect(read_list(consents, "身份证号,是否同意\n#1,是\n#1,否"), "stops",
-         "line 3: this person agrees");
+         "lines 2-3: different statements");
+  expect(read_list(premiums, "身份证号,状态\n#1,成功\n#1,已退回"), "stops", "different statements");
+  expect(read_list(premiums, "身份证号,状态\n#1,失败\n#1,成功"), "1");
+  expect(read_list(ends, "身份证号,离职日期\n#1,2027-02-28\n#1,2027-03-31"), "stops",
+         "different statements");
   expect(read_list(consents, "身份证号,备注\n#1,不同意", {.columns = "ignore=B"}), "1?",
          "ignored_refusal B: “不同意”");
 }

@@ -103,10 +103,6 @@ Fit fit_of_cell(Asks asks, std::string_view text) {
   return agrees ? Fit::agrees : Fit::unknown;
 }
 
-Fit fit_of_cell(std::string_view heading, std::string_view text) {
-  return fit_of_cell(asked_by(heading), text);
-}
-
 Fit fit_of_title(std::string_view title) {
   if (says_undone(title) || says_example(title)) return Fit::contrary;
   return has_any(title, {"成功", "已同意", "已缴费"}) ? Fit::agrees : Fit::neutral;

@@ -31,7 +31,6 @@ bool is_yes(std::string_view text);
 bool is_no(std::string_view text);
 /// No list of words for "no" is complete, so a status that is no known "yes" is Fit::unknown.
 Fit fit_of_cell(Asks asks, std::string_view text);
-Fit fit_of_cell(std::string_view heading, std::string_view text);
 Fit fit_of_title(std::string_view title);
 
 /// "二、…", "以下人员…", "…名单"

@@ -233,8 +233,8 @@ void print_taken(const json& answer) {
   if (lines.size() > kRefusalsShown) fmt::print("  ... more with --json\n");
   if (!lines.empty())
     fmt::print(
-        "A refused line ends no agreement of an earlier list. Record a withdrawal with 'baolian "
-        "consent revoke'.\n");
+        "A refused line ends no agreement of an earlier list. 'baolian consent revoke' ends the "
+        "consents that rest on it.\n");
 }
 
 void add_agreed(CLI::App& group, Context& context) {

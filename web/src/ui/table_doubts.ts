@@ -64,7 +64,7 @@ const CHINESE: [RegExp, string][] = [
   [/an empty cell in (.*), which marks others as leaving/, '$1 未填写，而其他行注明了减员'],
   [/two columns with one meaning, \w+/, '有两列含义相同，请指定读取哪一列'],
   [/no death is stated, as it is in other lines/, '未注明身故，而其他行已注明'],
-  [/this person agrees in another line/, '此人在另一行表示同意，请删除有误的一行'],
+  [/different statements about one person/, '同一人的记录前后矛盾'],
   [/an empty cell/, '未填写'],
   [/by column ([A-Z]+)/, '按 $1 列筛除'],
   [/column ([A-Z]+)/g, '$1 列'],

@@ -196,11 +196,15 @@ void ListReader::doubt_heading_notes() {
 }
 
 void ListReader::note_statement(const ListRow& row) {
-  if (use_.purpose == ListPurpose::consents && !row.person.empty()) {
-    const std::size_t person = std::hash<std::string>{}(row.person);
-    if (!row.note) agreed_.push_back(person);
-    if (row.note.code == LineCode::other_status || row.note.code == LineCode::contrary_title)
-      denied_.emplace(person, row.row.line);
+  using enum ListPurpose;
+  const bool says_no =
+      row.note.code == LineCode::other_status || row.note.code == LineCode::contrary_title;
+  if ((use_.purpose == consents || use_.purpose == premiums || use_.purpose == ends) &&
+      (says_no || !row.note)) {
+    const std::hash<std::string_view> hash;
+    statements_.emplace_back(
+        hash(row.person), static_cast<std::uint32_t>(row.row.line),
+        says_no ? 0U : static_cast<std::uint32_t>(hash(cell(row, ListColumn::to))) | 1U);
   }
   if (use_.purpose != ListPurpose::deaths || row.note) return;
   const auto is_of_deaths = [this](std::size_t i) {
@@ -232,9 +236,16 @@ void ListReader::doubt_statements() {
               fmt::format("{}: “{}”", column_letters(i), shown_cell(heading_.row.cell(i))));
     }
   }
-  for (const std::size_t person : agreed_) {
-    if (const auto found = denied_.find(person); found != denied_.end())
-      all.doubt_line(found->second, "this person agrees in another line", "remove the wrong line");
+  std::ranges::sort(statements_);
+  for (std::size_t i = 1; i < statements_.size(); ++i) {
+    const auto& [earlier_person, earlier_line, earlier] = statements_[i - 1];
+    const auto& [person, line, said] = statements_[i];
+    const bool is_retry = use_.purpose == ListPurpose::premiums && earlier == 0;
+    if (person == earlier_person && said != earlier && !is_retry) {
+      for (const std::uint32_t one : {earlier_line, line})
+        all.doubt_line(one, "different statements about one person",
+                       "correct the file, or --rows ignore={}");
+    }
   }
 }
 

@@ -15,6 +15,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "formats/input/lists/enrolment_rules.h"
@@ -123,8 +124,8 @@ class ListReader {
   std::size_t rows_of_section_ = 0;
   bool states_death_ = false;  ///< a row's value does
   std::vector<std::size_t> lines_without_death_;
-  std::deque<std::size_t> agreed_;             ///< hashes of persons
-  std::map<std::size_t, std::size_t> denied_;  ///< the line, by such a hash
+  /// A hash of the person, the line, and a hash of its last day; 0 if its status says no.
+  std::deque<std::tuple<std::size_t, std::uint32_t, std::uint32_t>> statements_;
   std::size_t titles_quoted_ = 0;
   std::uint64_t persons_ = 0;
   std::uint64_t refused_ = 0;

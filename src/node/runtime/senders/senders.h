@@ -28,10 +28,12 @@ Result<v1::Sender> choose_sender(std::vector<v1::Sender> senders, std::string_vi
 /// Empty if none is saved.
 std::string encoding_of_sender(const std::vector<v1::Sender>& senders, std::string_view name);
 
-/// Adds the sender's encoding, and its options for the file's heading and this purpose: the rows that one command takes are those that its opposite must leave. `given` counts more.
+/// Adds the sender's encoding, and its options for the file's heading and this purpose: the rows
+/// that one command takes are those that its opposite must leave. `given` counts more.
 input::TableChoices with_saved_choices(input::TableChoices given, const v1::Sender& sender,
                                        const input::OpenTable& file, std::string_view purpose);
-/// Returns: Errc::bad_json if the file is valid UTF-8 and not ASCII, although another encoding is saved for its sender.
+/// Returns: Errc::bad_json if the file is valid UTF-8 and not ASCII, although another encoding is
+/// saved for its sender.
 Result<void> check_saved_encoding(std::string_view saved, std::string_view file);
 /// The heading of a sample: the row that `choices` names, or else the widest one without a number.
 Result<std::vector<std::string>> heading_of_sample(const input::OpenTable& file,
