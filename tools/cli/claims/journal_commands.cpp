@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <map>
 
+#include "cli/audit/audit_query.h"
 #include "cli/claims/account_commands.h"
 #include "cli/claims/settlement_commands.h"
 #include "cli/runtime/short_ids.h"
@@ -19,11 +21,16 @@ struct JournalOptions {
   std::string stay;
   std::string claim;
   std::string after;
+  std::string from;
+  std::string to;
   bool is_csv = false;
 };
 
 Result<json> ask_journal(Context& context, const JournalOptions& options) {
   v1::ListJournal::In in{.after = options.after};
+  TRY(const Period period, typed_period(options.from, options.to));
+  if (!options.from.empty()) in.from_ms = period.from_ms;
+  if (!options.to.empty()) in.to_ms = period.to_ms;
   if (!options.stay.empty()) {
     TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
     TRY(in.stay, EncounterId::from_hex_text(id));
@@ -40,6 +47,25 @@ std::string journal_member(const json& entry) {
   return exact_text_at(entry, entry.contains("member_name") ? "member_name" : "member");
 }
 
+/// What a statement of the bank, or the cash book, shows for the same entries.
+void print_journal_sums(const json& answer) {
+  std::map<std::string, std::int64_t> debits;
+  std::map<std::string, std::int64_t> credits;
+  for (const json& one : answer["entries"]) {
+    if (!one.contains("amount_fen")) return fmt::print("no sums: an amount is not shown\n");
+    debits[text_at(one, "debit")] += signed_number_at(one, "amount_fen");
+    credits[text_at(one, "credit")] += signed_number_at(one, "amount_fen");
+  }
+  const std::string currency = text_at(answer, "currency");
+  for (const char* account : {"cash", "bank", "test_bank"}) {
+    if (!debits.contains(account) && !credits.contains(account)) continue;
+    const std::int64_t came = debits[account];
+    const std::int64_t left = credits[account];
+    fmt::print("{}: in {}, out {}, net {}\n", account, signed_money(came, currency),
+               signed_money(left, currency), signed_money(came - left, currency));
+  }
+}
+
 void print_journal(const json& answer) {
   if (answer["entries"].empty()) return fmt::print("the journal has no such entry\n");
   const std::string currency = text_at(answer, "currency");
@@ -48,8 +74,10 @@ void print_journal(const json& answer) {
   for (const json& one : answer["entries"]) {
     const bool has_number = !exact_text_at(one, "number").empty();
     table.add_row({table_time(number_at(one, "at_ms")),
-                   has_number ? text_at(one, "number")
-                              : short_id(one[one.contains("stay") ? "stay" : "claim"]),
+                   has_number             ? text_at(one, "number")
+                   : one.contains("stay") ? short_id(one["stay"])
+                                          : fmt::format("{} decision {}", short_id(one["claim"]),
+                                                        number_at(one, "decision")),
                    text_at(one, "debit"), text_at(one, "credit"),
                    one.contains("amount_fen") ? money_at(one, "amount_fen", currency) : "-",
                    text_at(one, "reference"),
@@ -58,6 +86,7 @@ void print_journal(const json& answer) {
                                                : "the node"});
   }
   fmt::print("{}", table.text());
+  print_journal_sums(answer);
 }
 
 void print_journal_csv(const json& answer) {
@@ -99,10 +128,13 @@ void add_journal_commands(CLI::App& app, Context& context) {
   list.footer(
       "A patient's payment debits cash and credits the patient. A bank transfer debits the payee\n"
       "and credits the bank. The access to each stay and claim is recorded.\n\nExamples:\n"
-      "  baolian journal list --stay ZY-2026-0311\n  baolian journal list --csv > journal.csv");
+      "  baolian journal list --stay ZY-2026-0311\n  baolian journal list --from 2026-12-01 --to "
+      "2026-12-31\n  baolian journal list --csv > journal.csv");
   const auto options = std::make_shared<JournalOptions>();
   auto* stay = list.add_option("--stay", options->stay, "only this stay: its number or id");
   auto* claim = list.add_option("--claim", options->claim, "only this claim")->excludes(stay);
+  list.add_option("--from", options->from, "first day on which an entry was booked");
+  list.add_option("--to", options->to, "last day, included");
   list.add_option("--after", options->after, "where a long list ended")->excludes(stay, claim);
   list.add_flag("--csv", options->is_csv, "as a file for spreadsheets");
   on_run(list, context, [&context, options] { return run_journal_list(context, *options); });

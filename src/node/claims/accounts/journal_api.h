@@ -58,12 +58,16 @@ struct ListJournal {
     std::optional<ClaimId> claim = {};
     std::string after = {};
     std::uint64_t limit = 1000;
+    std::uint64_t from_ms = 0;
+    std::optional<std::uint64_t> to_ms = {};
 
     FIELDS(In){
         INPUT(stay, "only the entries of this stay, as one page"),
         INPUT(claim, "only those of this claim, as one page"),
         INPUT(after, "`next` of the page before"),
         INPUT(limit, "rows; default 1000", .is_positive = true, .max = 1000),
+        INPUT(from_ms, "only entries from this time on"),
+        INPUT(to_ms, "only entries before this time"),
     };
   };
   struct Out {

@@ -19,17 +19,23 @@ Result<JournalPlace> journal_place_of(const std::string& text) {
   return take_key<JournalPlace>(view);
 }
 
+bool is_in_journal_period(const v1::ListJournal::In& in, TimeMs at) {
+  return in.from_ms <= at.value && at.value < in.to_ms.value_or(UINT64_MAX);
+}
+
 Result<std::vector<JournalEntry>> asked_entries(const LocalStore& store,
                                                 const v1::ListJournal::In& in,
                                                 std::optional<std::string>& next) {
   if (in.stay && in.claim) return api::bad_body("give either 'stay' or 'claim'");
   if (in.stay) return journal_of(store, as_subject(*in.stay));
   if (in.claim) return journal_of(store, as_subject(*in.claim));
-  std::optional<JournalPlace> after;
+  std::optional<JournalPlace> after = JournalPlace(TimeMs{in.from_ms}, JournalKey());
   if (!in.after.empty()) {
     TRY(after, journal_place_of(in.after));
   }
   TRY(std::vector<JournalPlace> places, store.keys(kJournalByTime, after, in.limit + 1));
+  std::erase_if(places,
+                [&](const JournalPlace& one) { return !is_in_journal_period(in, one.first); });
   if (places.size() > in.limit) {
     places.pop_back();
     Bytes last;
@@ -76,6 +82,7 @@ Result<v1::ListJournal::Out> list_journal(Counter& counter, const ApiCall& call,
   std::set<ClaimId> claim_ids;
   for (const JournalEntry& entry : entries) {
     if (!call.member.has(entry.receipt ? Role::data_officer : Role::claims_adjuster)) continue;
+    if (!is_in_journal_period(in, entry.at)) continue;
     TRY(const v1::JournalRow row, journal_row(services, entry));
     // Money can come with a report that the chain has not taken yet.
     if (row.stay && row.number) stays.insert(*row.stay);
