@@ -59,8 +59,11 @@ TEST_CASE("each case of a payout is a task, and two of them hold bank orders", "
     const auto kind = static_cast<PayoutCaseKind>(number);
     facts.payouts = {{kind, {}, 16'000, 2'800}};
     const bool holds = kind == paid_without_cover || kind == paid_duplicate;
+    facts.orders = {{facts.rows.id, 1, 0}};
     CHECK(cases_text(facts) == std::string(enum_name(kind)) + ": close" +
                                    (holds || kind == overpayment ? " pay_in_full" : ""));
+    facts.orders.clear();
+    CHECK(cases_text(facts) == std::string(enum_name(kind)) + ": close");
     const StaffTask task = cases_of_claim(facts).front().task;
     CHECK(task.holds == (holds ? std::vector{Held::bank_order} : std::vector<Held>()));
     if (kind == overpayment) CHECK(task.facts.back().fen == 13'200);

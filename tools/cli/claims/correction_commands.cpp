@@ -155,13 +155,15 @@ void print_overpayments(const json& answer) {
   input::Table table({{"claim"},
                       {"granted", kRight},
                       {"paid", kRight},
+                      {"unpaid", kRight},
                       {"overpaid", kRight},
                       {"case"},
                       {"reported by"}});
   for (const json& one : answer["overpayments"]) {
     table.add_row({text_at(one, "claim"), money_at(one, "granted_fen", currency),
-                   money_at(one, "paid_fen", currency), money_at(one, "overpayment_fen", currency),
-                   text_at(one, "kind"), text_at(one, "reporter_name")});
+                   money_at(one, "paid_fen", currency), money_at(one, "unpaid_fen", currency),
+                   money_at(one, "overpayment_fen", currency), text_at(one, "kind"),
+                   text_at(one, "reporter_name")});
   }
   if (!answer["overpayments"].empty()) fmt::print("{}", table.text());
   if (!answer.value("payouts_checked", true)) {

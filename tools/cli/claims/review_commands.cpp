@@ -467,6 +467,8 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
   if (one.contains("paid_fen"))
     out += (cause->first == "possible_death" ? "; granted " : "; paid ") +
            money_at(one, "paid_fen", currency);
+  if (one.contains("unpaid_fen"))
+    out += " (" + money_at(one, "unpaid_fen", currency) + " of it have not left the bank)";
   if (!one.contains("by_terms_fen")) return out;
   const std::uint64_t paid = number_at(one, "paid_fen");
   const std::uint64_t due = number_at(one, "by_terms_fen");

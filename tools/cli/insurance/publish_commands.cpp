@@ -175,6 +175,9 @@ void print_policy(const json& policy) {
                money_at(year, "granted_fen", currency), money_at(year, "paid_fen", currency),
                money_at(year, "set_off_fen", currency),
                money_at(year, "overpayment_fen", currency));
+    if (number_at(year, "unpaid_fen") > 0 && number_at(year, "overpayment_fen") > 0)
+      fmt::print(
+          "         that counts unpaid orders; 'baolian claim overpayments' shows what is owed\n");
     if (year["policies"].size() > 1)
       fmt::print("         under {} policies together\n", year["policies"].size());
   }

@@ -193,6 +193,10 @@ class CaseList {
       if (fact.name.starts_with("held_") && !row.contains(fact.name)) row[fact.name] = fact.text;
       if (fact.fen && one.task.kind != "possible_death") amounts[fact.name + "_fen"] = *fact.fen;
     }
+    // This route counts open orders as paid, as the decisions do.
+    if (amounts.contains("paid_fen")) amounts["paid_fen"] = one.payout->paid;
+    if (amounts.contains("overpayment_fen"))
+      amounts["overpayment_fen"] = one.payout->paid - *one.payout->due;
     if (!amounts.is_null()) amounts_[cases_.size() - 1] = {rows.id, std::move(amounts)};
   }
 
@@ -425,7 +429,7 @@ std::vector<ApiRoute> case_routes(const Services& services, const CaseTasks& cas
        .answer = "cases:[Case={claim task case state?:ClaimState signed:bool work product_name "
                  "product_name_en reporter_name filed_ms:int due_ms?:int policy stay kept_fen?:int "
                  "taken_over_fen?:int paid_fen?:int by_terms_fen?:int overpayment_fen?:int "
-                 "recompute?:bool held_by? held_because?}] next:text|null "
+                 "unpaid_fen?:int recompute?:bool held_by? held_because?}] next:text|null "
                  "payouts_checked:bool currency? access_height?:int",
        .handler = std::bind_front(list_cases, staff)},
       v1::route<v1::CloseCase>(std::bind_front(close_case, staff)),

@@ -9,6 +9,8 @@
 #include "node/claims/insurer/cases/payout_checks.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/decisions/held_payments.h"
+#include "node/claims/insurer/payments/stored_orders.h"
+#include "node/claims/years/policy_years.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/records/access/record_access.h"
@@ -28,6 +30,23 @@ std::optional<claims::ClaimRows> own_claim_rows(const Services& services, const 
   return rows;
 }
 
+Result<std::vector<OpenOrders>> open_orders_of_year(const Services& services,
+                                                    const PolicyId& policy) {
+  TRY(const std::vector<PolicyId> policies, policies_of_year(services, policy));
+  TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, policies));
+  std::vector<OpenOrders> out;
+  for (const auto& key : indexed) {
+    const auto rows = own_claim_rows(services, as_subject(key.second));
+    if (!rows) continue;
+    TRY(const auto orders, current_orders(services.store, rows->id, rows->claim));
+    std::uint64_t unpaid = 0;
+    for (const PaymentOrder& one : orders) unpaid += one.is_open() ? one.instruction.amount : 0;
+    if (unpaid > 0)
+      out.push_back({rows->id, unpaid, std::min(unpaid, open_kept_money(services, *rows))});
+  }
+  return out;
+}
+
 /// Amounts are shown once the access to their claim is recorded.
 Result<void> record_view_of_amounts(const ApiCall& call, const StaffTask& task) {
   const auto has_amount = [](const TaskFact& one) { return one.fen.has_value(); };
@@ -37,6 +56,15 @@ Result<void> record_view_of_amounts(const ApiCall& call, const StaffTask& task) 
       call.services.access.view_claims(call.member, {claim}, "amounts of cases"));
   if (view.shows(claim)) return ok();
   return fail(Errc::not_authorized, "the chain denied the access");
+}
+
+constexpr const char* kLowerIt = "Lower it with 'baolian claim lower-payment'";
+
+Error order_still_held(const Hash& claim, const char* advice) {
+  return {Errc::bad_argument,
+          "the money has not left yet: a bank order of claim " + claim.hex() +
+              " is not paid yet. " + advice +
+              ", or close the case with --pay-in-full (the choice pay_in_full)"};
 }
 
 std::string logged_detail(const TaskAnswer& answer) {
@@ -108,6 +136,9 @@ Result<CaseFacts> CaseTasks::facts_of(claims::ClaimRows of_claim) const {
     }
   }
   TRY(out.payouts, open_payout_cases(services_, rows.id));
+  if (out.kept > 0 || !out.payouts.empty()) {
+    TRY(out.orders, open_orders_of_year(services_, rows.claim.policy));
+  }
   if (std::ranges::none_of(out.payouts, ends_by_recomputing, &PayoutCase::kind)) return out;
   // A year that cannot be read just now must not hide the task.
   const auto year = parts_.grants.year_of(rows.claim.policy);
@@ -153,20 +184,12 @@ Result<Changes> CaseTasks::close_overpayment(const ClaimCase& open,
   for (const contracts::YearBill& bill : opened.year.bills) {
     const auto rows = own_claim_rows(services_, as_subject(bill.claim));
     if (!rows) continue;
-    if (!pays_in_full && bill.decision.kept() == 0 && has_open_order(services_, *rows)) {
-      return fail(Errc::bad_argument,
-                  "a bank order of claim " + bill.claim.hex() +
-                      " in this year is not paid yet. Leave the case open until the money is back, "
-                      "or close it with --pay-in-full (the choice pay_in_full)");
-    }
-    if (bill.decision.kept() == 0 || !rows->payout) continue;
-    if (!pays_in_full && has_held_order(services_, *rows)) {
-      return fail(Errc::bad_argument,
-                  "the money has not left yet: a bank order is held. Lower it with 'baolian claim "
-                  "lower-payment " +
-                      bill.claim.hex() +
-                      "', or close the case with --pay-in-full (the choice pay_in_full)");
-    }
+    const bool has_kept = bill.decision.kept() > 0;
+    if (!pays_in_full &&
+        (has_kept ? has_held_order(services_, *rows) : has_open_order(services_, *rows)))
+      return order_still_held(as_subject(bill.claim),
+                              has_kept ? kLowerIt : "Leave the case open until the money is back");
+    if (!has_kept || !rows->payout) continue;
     TRY(add_answer_to(services_.store, decision_id(bill.claim, rows->payout->number), answer, out));
   }
   return out;
@@ -178,10 +201,7 @@ Result<Changes> CaseTasks::close_payout(const ClaimCase& open, const TaskAnswer&
   // Cancelling the order is no way out: hospital and policy year would still count it as paid.
   if (holds_orders(payout.kind) && answer.choice != kPayInFullChoice &&
       has_open_order(services_, *own_claim_rows(services_, open.task.subject))) {
-    return fail(Errc::bad_argument,
-                "the money has not left yet: this case holds a bank order. Leave the case open "
-                "until the hospital corrects the bill, or close it with --pay-in-full (the choice "
-                "pay_in_full)");
+    return order_still_held(open.task.subject, "Leave the case open until the bill is corrected");
   }
   Changes out;
   if (open.task.kind == "held_year" || payout.kind == PayoutCaseKind::own_stay) return out;
@@ -203,10 +223,7 @@ Result<Changes> CaseTasks::effect(const StaffTask& task, const TaskAnswer& answe
     return fail(Errc::request_conflict, "the case has just changed, so nothing was done");
   if (task.kind == "money_kept" && answer.choice != kPayInFullChoice &&
       has_held_order(services_, *own_claim_rows(services_, task.subject))) {
-    return fail(Errc::bad_argument,
-                "the kept money has not left yet: a bank order of this claim is held. Lower it "
-                "with 'baolian claim lower-payment', or close the case with --pay-in-full (the "
-                "choice pay_in_full)");
+    return order_still_held(task.subject, kLowerIt);
   }
   TRY(Changes out, open->payout ? close_payout(*open, answer) : Result<Changes>(Changes()));
   TRY(log_answer(task.subject, open->cause, answer, out));

@@ -31,10 +31,12 @@ constexpr auto kCaseKinds = std::to_array<CaseKind>({
     {"paid_without_cover",
      "The claim paid for days that are no longer covered. Run 'policy recompute'."},
     {"overpayment",
-     "The policy year has paid more than it grants. Book returned money with 'claim money-back', "
+     "The policy year has paid more than it grants. Lower an order that has not left with 'claim "
+     "lower-payment', book returned money with 'claim money-back', "
      "or close the task if you will not ask for it."},
     {"money_kept",
-     "The claim has paid more than its corrected bill gives. Book returned money with 'claim "
+     "The claim has paid more than its corrected bill gives. Lower an order that has not left with "
+     "'claim lower-payment', book returned money with 'claim "
      "money-back', or close the task if you will not ask for it."},
     {"year_differs",
      "The policy year differs from the terms. Run 'policy recompute', or close the task after "
@@ -77,6 +79,17 @@ void add_amount(StaffTask& task, const char* name, std::uint64_t amount) {
   task.facts.push_back({.name = name, .fen = static_cast<std::int64_t>(amount)});
 }
 
+void add_open_orders(ClaimCase& open, const CaseFacts& facts, bool is_of_year) {
+  for (const OpenOrders& one : facts.orders) {
+    if (!is_of_year && one.claim != facts.rows.id) continue;
+    open.orders.unpaid += one.unpaid;
+    open.orders.untransferred += one.untransferred;
+    if (one.untransferred > 0)
+      open.task.facts.push_back({.name = "lower_payment_of", .text = one.claim.hex()});
+  }
+  if (open.orders.unpaid > 0) add_amount(open.task, "unpaid", open.orders.unpaid);
+}
+
 ClaimCase case_of_step(const claims::Step& step, const CaseFacts& facts) {
   using enum claims::StepKind;
   const claims::ClaimRows& rows = facts.rows;
@@ -92,7 +105,8 @@ ClaimCase case_of_step(const claims::Step& step, const CaseFacts& facts) {
     out.cause = correction_cause(rows.id);
   } else if (step.kind == check_kept_money) {
     add_amount(task, "kept", facts.kept);
-    task.choices.emplace_back(kPayInFullChoice);
+    add_open_orders(out, facts, /*is_of_year=*/false);
+    if (out.orders.unpaid > 0) task.choices.emplace_back(kPayInFullChoice);
     out.cause = decision_id(rows.id, rows.payout->number);
   } else if (step.kind == check_doubted_bill) {
     task.choices = {"ask"};
@@ -109,11 +123,18 @@ ClaimCase case_of_payout(const PayoutCase& payout, const CaseFacts& facts) {
   out.payout = payout;
   StaffTask& task = out.task;
   const bool is_overpayment = payout.kind == PayoutCaseKind::overpayment;
-  if (payout.kind != PayoutCaseKind::own_stay) add_amount(task, "paid", payout.paid);
+  add_open_orders(out, facts, is_overpayment || payout.kind == PayoutCaseKind::year_differs);
+  const OpenOrders& orders = out.orders;
+  if (payout.kind != PayoutCaseKind::own_stay)
+    add_amount(task, "paid", payout.paid - std::min(payout.paid, orders.unpaid));
   if (payout.due) add_amount(task, "by_terms", *payout.due);
-  if (payout.due && is_overpayment) add_amount(task, "overpayment", payout.paid - *payout.due);
-  if (holds_orders(payout.kind)) task.holds = {Held::bank_order};
-  if (holds_orders(payout.kind) || is_overpayment) task.choices.emplace_back(kPayInFullChoice);
+  if (payout.due && is_overpayment) {
+    const std::uint64_t excess = payout.paid - *payout.due;
+    add_amount(task, "overpayment", excess - std::min(excess, orders.untransferred));
+  }
+  const bool has_held = orders.unpaid > 0 && (holds_orders(payout.kind) || is_overpayment);
+  if (has_held || holds_orders(payout.kind)) task.holds = {Held::bank_order};
+  if (has_held) task.choices.emplace_back(kPayInFullChoice);
   if (!ends_by_recomputing(payout.kind)) return out;
   for (const YearHold& one : facts.holds) {
     task.facts.push_back({.name = "held_by", .text = std::string(one.name)});

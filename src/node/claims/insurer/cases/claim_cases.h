@@ -20,6 +20,13 @@ struct CaseKind {
 /// The most urgent first.
 std::span<const CaseKind> case_kinds();
 
+/// What the decisions of a claim count as paid, and the journal does not.
+struct OpenOrders {
+  ClaimId claim = {};
+  std::uint64_t unpaid = 0;
+  std::uint64_t untransferred = 0;  ///< the part of it that is no longer due
+};
+
 struct CaseFacts {
   claims::ClaimRows rows = {};
   std::string hospital = {};  ///< its name
@@ -30,6 +37,7 @@ struct CaseFacts {
   TimeMs stop_due = claims::kNever;      ///< of the stay's open stops
   std::vector<PayoutCase> payouts = {};  ///< without an answer
   std::vector<YearHold> holds = {};      ///< of its policy year
+  std::vector<OpenOrders> orders = {};   ///< of that year
 };
 
 struct ClaimCase {
@@ -37,6 +45,7 @@ struct ClaimCase {
   Hash cause = {};  ///< its answer is stored under it too (case_answers.h)
   PolicyId policy = {};
   std::optional<PayoutCase> payout = {};
+  OpenOrders orders = {};  ///< the sums of the claim, or of the year if the case is the year's
 };
 
 /// Apart from `possible_death` (death_task.h).

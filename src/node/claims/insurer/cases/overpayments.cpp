@@ -21,13 +21,9 @@ bool stands_with_grant(const Services& services, const ClaimId& claim) {
 
 Result<bool> is_year_replayed(const Services& services, const PolicyId& policy) {
   TRY(const std::vector<PolicyId> policies, policies_of_year(services, policy));
-  for (const PolicyId& one : policies) {
-    TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, {one}));
-    for (const auto& row : indexed) {
-      if (stands_with_grant(services, row.second)) return true;
-    }
-  }
-  return false;
+  TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, policies));
+  return std::ranges::any_of(
+      indexed, [&](const auto& row) { return stands_with_grant(services, row.second); });
 }
 
 std::uint64_t kept_case_amount(const Services& services, const claims::ClaimRows& rows) {

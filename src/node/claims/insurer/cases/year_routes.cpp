@@ -30,8 +30,11 @@ Result<void> add_overpayments(const CaseTasks& cases, const ApiCall& call, const
   const Services& services = call.services;
   const auto rows = claims::read_claim(services.state(), services.epoch(), id);
   if (!rows || !rows->payout || rows->claim.insurer() != services.self) return ok();
-  const auto add = [&](std::string_view kind, const v1::OverpaidAmounts& amounts) {
-    out.push_back({id, rows->claim.policy, std::string(kind),
+  const auto add = [&](const ClaimCase& one, v1::OverpaidAmounts amounts) {
+    amounts.unpaid_fen = std::min(amounts.paid_fen, one.orders.unpaid);
+    amounts.paid_fen -= amounts.unpaid_fen;
+    amounts.overpayment_fen -= std::min(amounts.overpayment_fen, one.orders.untransferred);
+    out.push_back({id, rows->claim.policy, one.task.kind,
                    institution_name(services.state(), rows->claim.reporter), amounts});
   };
   TRY(const std::vector<ClaimCase> open, cases.open_cases(as_subject(id)));
@@ -40,14 +43,14 @@ Result<void> add_overpayments(const CaseTasks& cases, const ApiCall& call, const
     if (kind == "overpayment" || kind == "year_differs") {
       const std::uint64_t paid = one.payout->paid;
       const std::uint64_t due = one.payout->due.value_or(paid);
-      if (paid > due) add(kind, {due, paid, paid - due});
+      if (paid > due) add(one, {due, paid, paid - due});
     }
     if (kind != "money_kept") continue;
     const std::uint64_t kept = kept_case_amount(services, *rows);
     const auto standing = services.openings.amounts(services.state(), id, rows->payout->number);
     TRY(const std::uint64_t taken_over, kept_not_owed(services, call.node.contents, id));
     if (standing && kept > taken_over)
-      add(kind, {standing->payout - kept, standing->payout, kept - taken_over});
+      add(one, {standing->payout - kept, standing->payout, kept - taken_over});
   }
   return ok();
 }

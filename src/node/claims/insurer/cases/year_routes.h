@@ -6,6 +6,7 @@
 namespace baolian::node {
 
 class CaseTasks;
+class PayoutChecker;
 
 /// The arguments outlive the routes.
 ApiRoute overpayments_route(const CaseTasks& cases);

@@ -10,11 +10,13 @@ struct OverpaidAmounts {
   std::uint64_t granted_fen = 0;
   std::uint64_t paid_fen = 0;
   std::uint64_t overpayment_fen = 0;
+  std::uint64_t unpaid_fen = 0;
 
   FIELDS(OverpaidAmounts){
       FIELD(granted_fen, "for the policy year; with `money_kept` for the claim"),
-      FIELD(paid_fen, "for the same"),
-      FIELD(overpayment_fen, "what the person owes"),
+      FIELD(paid_fen, "for the same, without open bank orders"),
+      FIELD(overpayment_fen, "what the person owes once held orders are lowered"),
+      FIELD(unpaid_fen, "the open bank orders"),
   };
 };
 
