@@ -399,7 +399,8 @@ Result<void> InstitutionParts::State::open_payments() {
                            .check = check,
                            .on_held = on_held,
                            .on_rebuilt = std::bind_front(&ChainBookings::on_rebuilt, &bookings),
-                           .on_return_changed = check_year}));
+                           .on_return_changed = check_year,
+                           .restored_at = restored_at}));
   add_bank_tasks(services, *payments);
   return ok();
 }

@@ -18,13 +18,16 @@ CLERK = "hospital-a-registrar"
 NUMBERS = itertools.count(1)
 REAL_PERSONS = ["11010519491231002X", "440524188001010014"]  # the examples of GB 11643-1999
 PAYOUT = 2_680_000
-# Pays an order once. The file modes/PAYEE makes it refuse, or hang before or after the payment.
+# Pays an order once. The file modes/PAYEE makes it refuse, stay pending, or hang before or after the payment.
 ADAPTER = """import json, pathlib, sys, time
 folder, order = pathlib.Path(sys.argv[1]), json.load(sys.stdin)
 paid, file = folder / "paid" / order["decision"], folder / "modes" / order["payee"]
 mode = file.read_text() if file.exists() else ""
 if mode == "refuse" and not paid.exists():
     print(json.dumps({"outcome": "refused", "reason": "account closed"}))
+    sys.exit()
+if mode == "pending":
+    print(json.dumps({"outcome": "pending"}))
     sys.exit()
 if mode != "hang" and not paid.exists():
     paid.write_text(json.dumps(order))
@@ -112,8 +115,8 @@ def facts(task):
 
 def refused_and_cancelled(net):
     claim = Claim(net, "refuse")
-    task = claim.task("payment_refused")
-    check(facts(task)["reason"] == "account closed" and claim.order()["attempts"] >= 3, f"the third refusal is a task: {task}")
+    wait_for("a task with the bank's reason", 90, lambda: facts(claim.task("payment_failing"))["reason"] == "account closed")
+    check(claim.order()["attempts"] >= 3, "from the third attempt on")
     claim.check_paid(0, PAYOUT)
     claim.report(50000, status="cancelled")
     claim.adjuster("payment", "send")
@@ -126,7 +129,7 @@ def refused_and_cancelled(net):
     for screen in (claim.text("claim", "list"), claim.text("claim", "show", claim.id), claim.text("payment", "list")):
         check("cancelled" in screen and not {"paid", "posted"} & set(screen.split()), screen)
     check("已支付" not in claim.text("claim", "explain", claim.id, "--language", "zh"), "nor in Chinese")
-    check(claim.entries() == claim.transfers() == claim.tasks("payment_refused") == [], "no money has moved, and the task has ended")
+    check(claim.entries() == claim.transfers() == claim.tasks("payment_failing") == [], "no money has moved, and the task has ended")
     return claim
 
 
@@ -145,10 +148,11 @@ def crash_after_the_payment(net):
 
 def hanging_adapter(net):
     claim = Claim(net, "hang")
+    claim.order(state="ordered")
+    check("asks the bank itself" in claim.outcome("--reference", "B-1", fine=(1, 2))["message"], "the adapter answers for its order")
     wait_for("the time limit", 90, lambda: "time limit" in str(net.status(claim.insurer)["warnings"]), 0.5)
     check(claim.order()["state"] == "ordered", "no answer is neither a refusal nor a payment")
     claim.check_paid(0, PAYOUT)
-    check("asks the bank itself" in claim.outcome("--reference", "B-1", fine=(1, 2))["message"], "the adapter answers for its order")
     claim.mode.unlink()
     claim.adjuster("payment", "send")
     claim.order(state="posted")
@@ -170,22 +174,46 @@ def returned_twice(claim):
     claim.net.start(claim.insurer)
     task = claim.task("payment_returned")
     check(facts(task)["reason"] == "户名不符" and claim.transfers() == [PAYOUT], f"nothing is sent without an answer: {task}")
-    claim.adjuster("task", "answer", task["id"], "--accept", task["fingerprint"])
+    claim.adjuster("task", "answer", task["id"], "--accept", task["fingerprint"], "--choice", "send_again")
     second = claim.order(state="posted", order=second["order"])
     check(claim.outcome(*returned)["state"] == "posted", "a repeated request does not reverse the second transfer")
     claim.check_paid(PAYOUT, 0)
     claim.outcome("--returned", "--reference", second["reference"])
     claim.report(10000)
     claim.order(held="money_kept")
+    task = claim.task("overpayment")
+    amounts = {one["name"]: one["fen"] for one in task["facts"]}
+    check((amounts["paid"], amounts["unpaid"], amounts["overpayment"]) == (0, PAYOUT, 0), f"the person owes nothing that never arrived: {task}")
+    check(facts(task)["lower_payment_of"] == claim.id and not claim.tasks("payment_returned"), f"the order is lowered first: {task}")
+    owed = [(one["paid_fen"], one["overpayment_fen"]) for one in claim.adjuster("claim", "overpayments")["overpayments"] if one["claim"] == claim.id]
+    check(owed == [(0, 0)], f"nor in the list: {owed}")
     claim.adjuster("claim", "lower-payment", claim.id)
     task = claim.task("payment_returned")
-    claim.adjuster("task", "answer", task["id"], "--accept", task["fingerprint"])
+    claim.adjuster("task", "answer", task["id"], "--accept", task["fingerprint"], "--choice", "send_again")
     claim.order(state="posted")
     claim.check_paid(80_000, 0)
     there, back = ("payee", "bank", PAYOUT), ("bank", "payee", PAYOUT)
     check(claim.entries() == [there, back, there, back, ("payee", "bank", 80_000)], f"the journal: {claim.entries()}")
     listed = [(one["state"], one["amount_fen"]) for one in claim.adjuster("payment", "list")["payments"] if one["claim"] == claim.id]
     check(listed == [("returned", 0), ("returned", 0), ("posted", 80_000)], f"the list counts the money once: {listed}")
+    sums = claim.text("journal", "list", "--claim", claim.id)
+    check("bank: in 53,600.00 CNY, out 54,400.00 CNY" in sums, sums)
+    check("54,400.00" not in claim.text("journal", "list", "--claim", claim.id, "--to", "2020-01-01"), "a period omits later entries")
+    times = [one["at_ms"] for one in claim.ask(f"/v1/journal?claim={claim.id}")["entries"]]
+    period = claim.ask(f"/v1/journal?from_ms={times[1]}&to_ms={times[3]}")["entries"]
+    check([one["at_ms"] for one in period if one["claim"] == claim.id] == times[1:3], f"the entries of a period: {period}")
+
+
+def never_answered(claim, booked):
+    task = claim.task("payment_failing")
+    check("may have been paid" in facts(task)["reason"] and claim.order()["may_be_paid"], f"no answer is a task too: {task}")
+    stop = claim.outcome("--reference", booked.order()["reference"].lower(), fine=(1, 2, 3))
+    check(stop["code"] == "confirmation_needed" and booked.id[:12] in str(stop["task"]), f"the reference of another claim: {stop}")
+    check(claim.entries() == [], "nothing is booked unasked")
+    accept = ("--reference", booked.order()["reference"].lower(), "--accept", stop["task"]["fingerprint"])
+    wait_for("the outcome, between two attempts", 30, lambda: claim.outcome(*accept, fine=(0, 1, 2, 3)).get("reference"))
+    claim.order(state="posted", account="bank")
+    check(not claim.tasks("payment_failing"), "the task has ended")
 
 
 def repayment(claim):
@@ -231,6 +259,8 @@ def lost_journal(net, backup, cancelled, repaid):
     wait_for("the entries follow from the chain", 90, lambda: repaid.entries() == before, 0.5)
     check(cancelled.entries() == [], "a cancelled order has none")
     check(repaid.outcome("--returned", "--reference", "B-LOST")["may_be_paid"], "the node may have sent the next order before its loss")
+    task = repaid.task("payment_returned")
+    check(task["choices"] == [] and "may_be_paid" in facts(task), f"so it is not offered again: {task}")
 
 
 def test(make, _options):
@@ -243,13 +273,16 @@ def test(make, _options):
                   notice_program=json.dumps(["/bin/sh", "-c", 'cat >> "$0"', str(net.root / "notices")]))
     net.start()
     net.insured = {}
-    for insurer, persons in (("insurer-a", [person_number(one) for one in range(3)]), ("insurer-b", [*REAL_PERSONS, person_number(3)])):
+    for insurer, persons in (("insurer-a", [person_number(one) for one in (0, 1, 2, 4)]), ("insurer-b", [*REAL_PERSONS, person_number(3)])):
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
     backup = net.cli("insurer-a-system", "backup", "--config", net.directory / "nodes/insurer-a/node.toml", "--to", net.root / "backups")["backup"]
     cancelled = refused_and_cancelled(net)
     paid = crash_after_the_payment(net)
     check("paid" not in cancelled.notices(), f"no notice says that a cancelled order is paid: {cancelled.notices()}")
-    returned_twice(hanging_adapter(net))
+    hanging = hanging_adapter(net)
+    pending = Claim(net, "pending")
+    returned_twice(hanging)
+    never_answered(pending, paid)
     repayment(paid)
     without_adapter(net)
     lost_journal(net, backup, cancelled, paid)

@@ -90,7 +90,8 @@ struct Insurer {
   void restart() {
     outbox.reset();
     const PaymentOutbox::Config config{.on_answer = [this] { ++wakes; },
-                                       .check = [this](const PaymentOrder&) { return check; }};
+                                       .check = [this](const PaymentOrder&) { return check; },
+                                       .restored_at = restored_at};
     outbox = PaymentOutbox::open(
                  *store, *service, [this] { return now; }, config)
                  .value();
@@ -113,6 +114,7 @@ struct Insurer {
   std::vector<PaymentOrder> announced;
   std::size_t wakes = 0;
   OrderCheck check;
+  TimeMs restored_at;
   std::unique_ptr<PaymentOutbox> outbox;
 };
 
@@ -225,7 +227,7 @@ TEST_CASE("payment: a return reverses the entry once, and an order with a new id
   CHECK(std::ranges::count(orders, PaymentState::posted, &PaymentOrder::state) == 1);
 }
 
-TEST_CASE("payment: a return that is entered again after a restore may have been sent",
+TEST_CASE("payment: after a restore, the order that follows a return may have been paid",
           "[payment]") {
   ScriptedBank bank;
   Insurer insurer(bank);
@@ -234,10 +236,20 @@ TEST_CASE("payment: a return that is entered again after a restore may have been
   insurer.work_at(0);
   insurer.work_at(1);
   REQUIRE(insurer.outbox->posted(id).has_value());
-  REQUIRE(insurer.outbox->record_return(id, {.reference = bank.reference(id)}, "", kStart + 1)
-              .has_value());
+  const auto restore = [&] {
+    insurer.restored_at = insurer.now = insurer.now + 1'000;
+    insurer.restart();
+  };
+  const bool is_in_backup = GENERATE(false, true);
+  if (!is_in_backup) restore();
+  REQUIRE(insurer.outbox->record_return(id, {.reference = bank.reference(id)}, "").has_value());
+  CHECK(insurer.found(1).is_known_unpaid() == is_in_backup);
+  if (is_in_backup) restore();
   CHECK_FALSE(insurer.found(1).is_known_unpaid());
   CHECK_FALSE(insurer.outbox->lower(insurer.found(1).instruction.decision, 1).has_value());
+  REQUIRE(insurer.outbox->record_outcome(insurer.found(1).instruction.decision, {}).has_value());
+  insurer.restart();
+  CHECK(insurer.found(1).is_known_unpaid());
 }
 
 TEST_CASE("payment: an answer wakes the thread that takes it", "[payment]") {

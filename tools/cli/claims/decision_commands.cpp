@@ -11,6 +11,7 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/member_names.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/task_commands.h"
 #include "crypto/base64.h"
 #include "formats/input/supplement_json.h"
 #include "formats/input/table.h"
@@ -182,9 +183,13 @@ void print_payments(const json& answer) {
   if (has_payees) columns.push_back({"payee"});
   input::Table table(std::move(columns));
   std::map<std::string, std::int64_t> totals;
+  std::map<std::string, std::int64_t> of_states;
   for (const auto& payment : answer["payments"]) {
     const std::string currency = payment.value("currency", "CNY");
-    if (payment.contains("amount_fen")) totals[currency] += signed_number_at(payment, "amount_fen");
+    if (payment.contains("amount_fen")) {
+      totals[currency] += signed_number_at(payment, "amount_fen");
+      of_states[text_at(payment, "state")] += signed_number_at(payment, "amount_fen");
+    }
     std::vector<std::string> row = {
         iso_time(number_at(payment, "ordered_ms")),
         text_at(payment, "claim"),
@@ -200,8 +205,11 @@ void print_payments(const json& answer) {
   }
   fmt::print("{}", table.text());
   for (const auto& [currency, total] : totals) {
-    fmt::print("{} payments, {} in all\n", answer["payments"].size(),
-               signed_money(total, currency));
+    fmt::print("{} payments, {} in all: {} paid, {} not paid yet, {} repaid by persons\n",
+               answer["payments"].size(), signed_money(total, currency),
+               signed_money(of_states["paid"] + of_states["posted"], currency),
+               signed_money(of_states["ordered"] + of_states["refused"], currency),
+               signed_money(-of_states["returned"] - of_states["return_cancelled"], currency));
   }
   if (const std::uint64_t older = number_at(answer, "older_to_ms"); older > 0) {
     fmt::print("INCOMPLETE: payments ordered before {} are not listed; see --limit and --to\n",
@@ -233,12 +241,11 @@ void print_recomputed(const json& answer) {
 void add_payment_outcome(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("outcome", "Record what the bank says about an order");
   command->footer(
-      "For a held order to which the payment program gave no answer. Ask the bank first, and have\n"
-      "it stop an order that is still open. An unpaid order stays held until its reason is gone.\n"
-      "--reference also books an order that you paid by hand, because the bank refuses it or the\n"
-      "node has no payment_program. --returned reverses a payment. A new order then waits until "
-      "an\n"
-      "adjuster answers its task.\n\n"
+      "For an order without an answer that is held or was tried three times. Ask the bank first,\n"
+      "and have it stop an order that is still open. --reference also books an order that you\n"
+      "paid by hand, because the bank refuses it or the node has no payment_program. A reference\n"
+      "that is booked already needs --accept. --returned reverses a payment. A new order then\n"
+      "waits until an adjuster answers its task.\n\n"
       "Examples:\n  baolian payment outcome 41d0… --decision 1 --unpaid\n"
       "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071\n"
       "  baolian payment outcome 41d0… --decision 1 --returned --reference BANK-0071");
@@ -250,11 +257,14 @@ void add_payment_outcome(CLI::App& group, Context& context) {
   const auto is_returned =
       add_switch(*command, "--returned", "the payment of --reference came back");
   const auto reason = add_optional(*command, "--reason", "why it came back");
-  command->callback([id, number, reference, is_unpaid, is_returned, reason, &context] {
+  const auto accept = std::make_shared<std::optional<Hash>>();
+  add_accept_option(*command, *accept);
+  command->callback([id, number, reference, is_unpaid, is_returned, reason, accept, &context] {
     json body = {
         {"claim", *id}, {"decision", *number}, {"reference", *reference}, {"unpaid", *is_unpaid}};
     if (*is_returned) body["returned"] = true;
     if (!reason->empty()) body["reason"] = *reason;
+    if (*accept) body["accept"] = (*accept)->hex();
     show(context, context.post("/v1/payments/outcome", body), [&](const json& answer) {
       if (*is_returned) {
         return print_filled(
@@ -288,7 +298,8 @@ void add_payment_commands(CLI::App& app, Context& context) {
       "period;\n"
       "--limit says how many. A payment is what a decision adds to the payout. Money that a "
       "person\n"
-      "returned is negative; payouts to hospitals are in 'account list'.\n\nExamples:\n"
+      "returned is negative; payouts to hospitals are in 'account list'.\n"
+      "Compare the bank's statement with 'journal list'.\n\nExamples:\n"
       "  baolian payment list\n"
       "  baolian payment list --from 2026-12-01 --to 2026-12-31 --amounts");
   auto period = std::make_shared<AuditQuery>();

@@ -55,6 +55,7 @@ export const factWords = defineWords({
   similar_booking: ['相似的记录', 'Similar booking'],
   stop: ['拦截原因', 'Stopped by'],
   payee: ['收款人', 'Payee'],
+  lower_payment_of: ['请先扣减此理赔的付款', 'First lower the order of claim'],
   held: ['暂停原因', 'Held because'],
   orders: ['待付款笔数', 'Waiting orders'],
 
@@ -102,7 +103,11 @@ export const sentenceWords = defineWords({
   enter_cash_book: ['按收费记录补录收款和退款。', 'Payments and refunds, from the cash book.'],
   enter_payees: ['指定的收款人。', 'The payees that you named.'],
   enter_deaths: ['身故登记及其撤销。', 'Deaths, and persons who were found alive.'],
-  enter_returned_transfers: ['被银行退回的汇款。', 'Transfers that came back.'],
+  enter_returned_transfers: ['被银行退回的汇款、重新汇出的款项和线下支付的款项。', 'Transfers that came back, those that replaced them, and payments by hand.'],
+  may_be_paid: [
+    '备份之后可能已经支付（含线下支付）。请核对银行流水并登记结果。',
+    "It may have been paid since the backup, also by hand. Check the bank's statement, and record the outcome.",
+  ],
   enter_review_marks: ['人工审核名单。', 'The policies that you listed for manual review.'],
   enter_erasures: ['资料删除申请及其撤销。', 'Requests for erasure, and their cancellations.'],
   enter_tokens: [

@@ -61,7 +61,8 @@ export const kindWords = defineWords({
   recompute_held_year: ['该保单年度已暂停核定', 'This policy year is held'],
   doubted_decision: ['该理赔存在疑点', 'This claim has doubts'],
 
-  payment_refused: ['银行多次拒绝付款', 'The bank keeps refusing an order'],
+  payment_failing: ['多次付款未成功', 'An order keeps failing'],
+  reference_booked: ['该银行流水号已登记', 'This reference is booked already'],
   payment_returned: ['汇款被退回', 'A transfer came back'],
   payment_held: ['付款已暂停', 'An order is held'],
   no_bank: ['尚未接入银行', 'No bank is connected'],
@@ -196,9 +197,13 @@ export const kindAdvice = defineWords({
   ],
   doubted_decision: ['签字前请核实下列疑点。', 'Check these doubts before you sign.'],
 
-  payment_refused: [
-    '款项尚未付出，节点会继续重试。请向银行核实原因，必要时变更收款人；已线下支付的，请登记凭证号。',
-    'No money has left, and the node keeps trying. Ask the bank, or name another payee. If you have paid by hand, record the reference.',
+  payment_failing: [
+    '银行多次拒付或未答复，节点会继续重试。请向银行核实并登记结果，必要时变更收款人。改为线下支付前，须请银行撤销原指令。',
+    'The bank refuses or does not answer, and the node keeps trying. Ask the bank and record the outcome, or name another payee. Have the bank stop the order before you pay by hand.',
+  ],
+  reference_booked: [
+    '已有其他款项使用该流水号，本次尚未登记。请与银行流水核对。',
+    "Another entry has this reference, so nothing is booked. Compare them with the bank's statement.",
   ],
   payment_returned: [
     '收款人尚未收到赔款。请核实账户后重新付款；已线下支付的，请登记凭证号。',
@@ -246,6 +251,7 @@ export const acceptWords = defineWords({
   end_mark_missing: ['文件完整，上报账单', 'The file is complete: report its bills'],
   receipt: ['已核对，登记该金额', 'I have checked it: record the amount'],
   faults_at_home: ['已核实，发送账单', 'I have checked it: send the bill'],
+  reference_booked: ['该笔汇款含本笔赔款，登记', 'That transfer paid this order too'],
   similar_repayment: ['确为另一笔，登记', 'It is another transfer'],
   recompute_held_year: ['已核实，重新核定', 'I have checked it: recompute'],
   deaths_unchecked: ['不再等待，继续付款', 'Pay without the register'],

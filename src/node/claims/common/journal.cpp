@@ -3,9 +3,28 @@
 #include <algorithm>
 
 #include "core/assert.h"
+#include "core/normalized_text.h"
 #include "crypto/hash.h"
 
 namespace baolian::node {
+namespace {
+
+Hash key_of_bank_reference(const std::string& reference) {
+  return crypto::sha256({as_bytes("reference"), as_bytes(normalized(reference))});
+}
+
+}  // namespace
+
+Result<std::vector<JournalEntry>> entries_with(const LocalStore& store,
+                                               const std::string& reference) {
+  TRY(const auto keys, store.keys_of(kJournalByReference, {key_of_bank_reference(reference)}));
+  std::vector<JournalEntry> out;
+  for (const auto& key : keys) {
+    TRY(auto entry, store.get(kJournal, key.second));
+    if (entry) out.push_back(*std::move(entry));
+  }
+  return out;
+}
 
 Result<std::vector<JournalEntry>> journal_of(const LocalStore& store, const Hash& subject) {
   TRY(auto rows, store.scan_of(kJournal, subject));
@@ -27,6 +46,8 @@ bool book(const LocalStore& store, const JournalEntry& entry, Changes& changes) 
   if (store.has(kJournal, key)) return false;
   changes.put(kJournal, key, entry);
   changes.put(kJournalByTime, {entry.at, key}, Mark());
+  if (!entry.receipt && !entry.reference.empty())
+    changes.put(kJournalByReference, {key_of_bank_reference(entry.reference), key}, Mark());
   return true;
 }
 

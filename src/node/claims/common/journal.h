@@ -80,7 +80,13 @@ using JournalKey = std::pair<Hash, Hash>;  ///< subject and id
 inline constexpr Table<JournalKey, JournalEntry> kJournal{99, "journal", TableClass::permanent};
 inline constexpr Table<std::pair<TimeMs, JournalKey>, Mark> kJournalByTime{104, "journal_by_time",
                                                                            TableClass::permanent};
+/// The entries of claims, by the hash of their normalized reference.
+inline constexpr Table<std::pair<Hash, JournalKey>, Mark> kJournalByReference{
+    187, "journal_by_reference", TableClass::permanent};
 
+/// The entries of claims that have this reference of a bank.
+Result<std::vector<JournalEntry>> entries_with(const LocalStore& store,
+                                               const std::string& reference);
 /// The entries of a stay or claim, the oldest first.
 Result<std::vector<JournalEntry>> journal_of(const LocalStore& store, const Hash& subject);
 Result<std::optional<JournalEntry>> find_entry_of(const LocalStore& store, const Hash& subject,

@@ -54,7 +54,8 @@ std::vector<TaskFact> facts_to_enter(const Services& services) {
   add(api::is_own_kind(services, Kind::medical_insurance), "enter_deaths",
       "deaths, and their corrections, since the backup (`death import`)");
   add(pays, "enter_returned_transfers",
-      "transfers that the bank returned since the backup (`payment outcome --returned`)");
+      "transfers that came back since the backup, those that replaced them, and payments by hand "
+      "(`payment outcome`)");
   add(pays, "enter_review_marks",
       "policies that were marked for adjusters since the backup (`policy manual-review`)");
   add(true, "enter_erasures",

@@ -55,17 +55,15 @@ Result<bool> is_year_overpaid(const Services& services, const claims::ClaimRows&
   const auto ordered = contracts::find_decision(state, rows.id, order.number);
   if (!ordered) return false;
   TRY(const auto policies, policies_of_year(services, rows.claim.policy));
-  for (const PolicyId& policy : policies) {
-    TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, {policy}));
-    for (const auto& [under, id] : indexed) {
-      const auto payout = id == rows.id ? std::nullopt : contracts::find_payout(state, id);
-      const auto decided =
-          payout ? contracts::find_decision(state, id, payout->number) : std::nullopt;
-      // The order's own decision has set older overpayments off.
-      if (!decided || decided->decided_at < ordered->decided_at) continue;
-      const auto other = claims::read_claim(state, services.epoch(), id);
-      if (other && open_kept_money(services, *other) > 0) return true;
-    }
+  TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, policies));
+  for (const auto& [under, id] : indexed) {
+    const auto payout = id == rows.id ? std::nullopt : contracts::find_payout(state, id);
+    const auto decided =
+        payout ? contracts::find_decision(state, id, payout->number) : std::nullopt;
+    // The order's own decision has set older overpayments off.
+    if (!decided || decided->decided_at < ordered->decided_at) continue;
+    const auto other = claims::read_claim(state, services.epoch(), id);
+    if (other && open_kept_money(services, *other) > 0) return true;
   }
   return has_unbooked_payment(services, rows.claim.policy);
 }
@@ -115,19 +113,24 @@ OrderCheck check_order(const Services& services, const PaymentOrder& order) {
 Result<bool> waits_after_return(const Services& services, const PaymentOrder& order) {
   if (order.earlier_returns == 0) return false;
   TRY(const auto answer, services.tasks.last_answer(kPaymentReturned, order.instruction.decision));
-  return !answer;
+  TRY(const TimeMs restored_at, last_restore(services.store));
+  return !answer || answer->at < restored_at;
+}
+
+bool is_failing(const PaymentOrder& order, Hold hold) {
+  return hold == Hold::none && order.is_open() && order.attempts >= PaymentOutbox::kFailingAttempts;
 }
 
 std::string hold_text(const OrderCheck& check, const PaymentOrder& order) {
   constexpr auto kTexts = std::to_array<std::string_view>({
-      "",
+      "the bank has not answered",
       "held until the corrected bill is decided",
       "held after a correction: see 'baolian claim lower-payment'",
       "held, because the payee has died: name the heir with 'baolian policy payee'. 'policy end "
       "--reason alive' takes a wrong record back",
       "held, because another payee was named",
       "held, because this node cannot read payee or payout: see 'baolian node status'",
-      "held after a loss of data: see 'baolian payment resume'",
+      "held after a loss of data: see 'baolian node resume'",
       "held, because a case says that it pays too much: see 'baolian claim cases'",
       "held, because the insured person may have died: see 'baolian task list'",
       "held, because the payee is under 18: name the guardian with 'baolian policy payee'",

@@ -17,10 +17,14 @@ bool is_order_owed(const ledger::StateReader& state, const PaymentOrder& order);
 /// asks. They may use the functions here that take no outbox.
 OrderCheck check_order(const Services& services, const PaymentOrder& order);
 
-/// Whether the order follows a returned transfer, and no adjuster has said to send it.
+/// Whether the order follows a returned transfer, and no adjuster has said to send it since
+/// the last loss of data.
 Result<bool> waits_after_return(const Services& services, const PaymentOrder& order);
 
-/// Why the order is held, and what staff can do.
+/// Whether nothing holds the order, and several attempts have not paid it.
+bool is_failing(const PaymentOrder& order, Hold hold);
+
+/// Why the order is held or has no answer, and what staff can do.
 std::string hold_text(const OrderCheck& check, const PaymentOrder& order);
 
 /// Whether an order is held for the claim's bill.

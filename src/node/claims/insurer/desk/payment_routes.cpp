@@ -1,4 +1,7 @@
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <mutex>
 #include <set>
 
 #include "node/claims/insurer/decisions/held_payments.h"
@@ -13,11 +16,11 @@
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/posted_openings.h"
-#include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/tasks/staff_task.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 
@@ -123,10 +126,9 @@ Result<json> order_json(const ApiCall& call, const PaymentOrder& order, bool wit
     if (entry) out["account"] = enum_name(entry->credit);
   }
   const OrderCheck check = call.node.payments.check(order);
-  if (check.hold == Hold::none) return out;
-  out.update({{"held", enum_name(check.hold)},
-              {"may_be_paid", !order.is_known_unpaid()},
-              {"reason", hold_text(check, order)}});
+  if (check.hold == Hold::none && (order.answer || !is_failing(order, check.hold))) return out;
+  out.update({{"may_be_paid", !order.is_known_unpaid()}, {"reason", hold_text(check, order)}});
+  if (check.hold != Hold::none) out["held"] = enum_name(check.hold);
   if (!check.task.empty()) out["task"] = check.task;
   if (may_be_paid_outside(call.services, order.claim)) out["may_be_paid_outside"] = true;
   return out;
@@ -212,23 +214,57 @@ Result<std::string> send_payments(const ApiCall& call) {
   return json{{"sent", call.node.payments.send_now()}}.dump();
 }
 
-/// The payment service answers for an order that it has. Staff may have paid one by hand that only
-/// the bank kept from being paid.
+/// One transfer can pay several orders, but a slip in the claim's id looks the same.
+Result<Changes> confirm_reference(const ApiCall& call, const PaymentOrder& order,
+                                  const std::string& reference) {
+  TRY(const std::vector<JournalEntry> booked, entries_with(call.services.store, reference));
+  if (booked.empty()) return Changes();
+  StaffTask task{.kind = "reference_booked",
+                 .subject = order.instruction.decision,
+                 .facts = {{.name = "claim", .text = order.claim.hex()},
+                           {.name = "reference", .text = reference}}};
+  for (const JournalEntry& one : booked) {
+    task.facts.push_back(
+        {.name = "similar_booking",
+         .text = fmt::format("{} decision {}", one.subject.hex().substr(0, 12), one.decision),
+         .at_ms = one.at});
+  }
+  std::optional<Hash> accept;
+  if (call.body.contains("accept")) {
+    TRY(accept, api::id_member<Hash>(call.body, "accept"));
+  }
+  return call.services.tasks.confirm(
+      call, task, accept,
+      refuse(ApiCode::confirmation_needed,
+             "this reference is booked already. Accept only if that transfer paid this order too"));
+}
+
+/// The payment service answers for an order that it has, until it keeps failing. Staff may have
+/// paid one by hand that only the bank kept from being paid, also before a loss of data.
 Result<void> record_stated_outcome(const ApiCall& call, const PaymentOrder& order,
                                    const std::string& reference) {
   if (order.answer && order.answer->reference == reference) return ok();
+  if (!order.is_open()) {
+    return fail(Errc::request_conflict,
+                "this order has another outcome already; see 'baolian payment list'");
+  }
   const Hold hold = call.node.payments.check(order).hold;
-  if (!order.answer && hold == Hold::none) {
+  if (!order.answer && hold == Hold::none && !is_failing(order, hold)) {
     return api::bad_body("this order is not held, so the node asks the bank itself");
   }
+  static std::mutex booking;
+  const std::lock_guard lock(booking);
+  TRY(Changes accepted, confirm_reference(call, order, reference));
   const api::StaffAction action{call, "payment outcome", order.claim.hex()};
   TRY(action.log(reference.empty() ? "unpaid" : reference));
-  const StatedOutcome stated{
-      .reference = reference,
-      .member = call.member.member.id,
-      .may_follow_refusal = hold == Hold::none || hold == Hold::no_bank || hold == Hold::returned,
-      .is_paid_outside = may_be_paid_outside(call.services, order.claim)};
-  return action.step(call.node.payments.record_outcome(order.instruction.decision, stated));
+  const StatedOutcome stated{.reference = reference,
+                             .member = call.member.member.id,
+                             .may_follow_refusal = hold == Hold::none || hold == Hold::no_bank ||
+                                                   hold == Hold::returned || hold == Hold::paused,
+                             .is_paid_outside = may_be_paid_outside(call.services, order.claim)};
+  TRY(action.step(call.node.payments.record_outcome(order.instruction.decision, stated)));
+  if (accepted.size() > 0) call.services.store.commit(std::move(accepted));
+  return ok();
 }
 
 Result<std::string> record_payment_outcome(const ApiCall& call) {
@@ -262,9 +298,8 @@ Result<std::string> record_payment_outcome(const ApiCall& call) {
   } else if (!has_come_back) {
     const api::StaffAction action{call, "payment outcome", claim.hex()};
     TRY(action.log("returned " + reference));
-    TRY(const TimeMs restored_at, last_restore(call.services.store));
     TRY(action.step(call.node.payments.record_return(
-        decision, {.reference = reference, .member = call.member.member.id}, reason, restored_at)));
+        decision, {.reference = reference, .member = call.member.member.id}, reason)));
   }
   TRY(const PaymentOrder recorded, call.node.payments.find(decision));
   TRY(const json out, order_json(call, recorded, /*with_amount=*/false));
@@ -304,6 +339,7 @@ std::vector<ApiRoute> payment_routes() {
       {.method = "POST",
        .path = "/v1/payments/outcome",
        /// Give the bank's `reference`, or `unpaid`; or `returned` with the payment's `reference`.
+       /// A reference that is booked already needs `accept`.
        .summary =
            "Records whether the bank has paid a waiting order, or that a transfer came back.",
        .roles = {Role::claims_adjuster},
@@ -313,7 +349,8 @@ std::vector<ApiRoute> payment_routes() {
                    {"reference"},
                    {"unpaid", Field::flag},
                    {"returned", Field::flag},
-                   {"reason"}},
+                   {"reason"},
+                   {"accept"}},
        .answer = "...Payment",
        .handler = record_payment_outcome},
   };

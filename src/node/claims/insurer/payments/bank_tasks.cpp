@@ -5,6 +5,7 @@
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/decisions/held_payments.h"
 #include "node/persons/correspondence/notice_channel.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
@@ -28,19 +29,30 @@ bool may_need_staff(Hold hold) {
          hold == Hold::payee_changed || hold == Hold::unreadable;
 }
 
-FoundTask refused_task(const Services&, const PaymentOutbox&, const PaymentOrder& order) {
-  return std::optional(order_task(order, {{.name = "reason", .text = order.last_reason}}));
+FoundTask failing_task(const Services&, const PaymentOutbox&, const PaymentOrder& order) {
+  const std::string reason = order.answer ? order.last_reason : hold_text({}, order);
+  return std::optional(order_task(order, {{.name = "reason", .text = reason}}));
 }
 
 FoundTask returned_task(const Services& services, const PaymentOutbox& payments,
                         const PaymentOrder& order) {
   TRY(const bool waits, waits_after_return(services, order));
-  if (!waits) return std::optional<StaffTask>();
-  const std::string named = payments.check(order).payee;
-  const std::string payee = masked_recipient(named.empty() ? order.instruction.payee : named);
+  const OrderCheck check = payments.check(order);
+  // Whether to send it is asked once its amount is right.
+  if (!waits || check.hold == Hold::bill_corrected || check.hold == Hold::money_kept)
+    return std::optional<StaffTask>();
+  const std::string payee =
+      masked_recipient(check.payee.empty() ? order.instruction.payee : check.payee);
   StaffTask out = order_task(
       order, {{.name = "reason", .text = order.last_reason}, {.name = "payee", .text = payee}});
-  out.choices = {"send_again"};
+  TRY(const TimeMs restored_at, last_restore(services.store));
+  // The bank's answer to an inquiry says nothing about a payment by hand.
+  if (!order.is_known_unpaid() || order.ordered_at < restored_at) {
+    out.facts.push_back({.name = "may_be_paid",
+                         .text = "since the backup, also by hand. Check the bank's statement, then "
+                                 "run 'baolian payment outcome'"});
+  }
+  if (order.is_known_unpaid()) out.choices = {"send_again"};
   out.holds = {Held::bank_order};
   return std::optional(std::move(out));
 }
@@ -100,14 +112,10 @@ FoundTask no_bank_task(const PaymentOutbox& payments) {
 void add_bank_tasks(const Services& services, const PaymentOutbox& payments) {
   add_order_kind(
       services, payments,
-      {"payment_refused",
-       "The bank keeps refusing an order. The node tries again: correct the account, name another "
-       "payee with `policy payee`, or record a payment by hand with `payment outcome`.",
-       [](const PaymentOrder& order, Hold hold) {
-         return hold == Hold::none && order.state == PaymentState::refused &&
-                order.attempts >= PaymentOutbox::kFailingAttempts;
-       },
-       refused_task});
+      {"payment_failing",
+       "The bank keeps refusing an order, or does not answer. The node tries again: ask the bank, "
+       "name another payee with `policy payee`, or record the outcome with `payment outcome`.",
+       is_failing, failing_task});
   add_order_kind(
       services, payments,
       {kPaymentReturned,

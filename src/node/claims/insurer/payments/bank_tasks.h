@@ -10,7 +10,7 @@ namespace baolian::node {
 
 inline constexpr std::string_view kPaymentReturned = "payment_returned";
 
-/// Adds `payment_refused`, `payment_returned`, `payment_held` and `no_bank`. They describe what the
+/// Adds `payment_failing`, `payment_returned`, `payment_held` and `no_bank`. They describe what the
 /// outbox does, so the outbox does not ask them. The arguments outlive the node's tasks.
 void add_bank_tasks(const Services& services, const PaymentOutbox& payments);
 

@@ -121,7 +121,7 @@ json payment_json(const PaymentOrder& order, bool with_amount) {
               {"currency", order.instruction.currency},
               {"state", std::string(enum_name(order.state))},
               {"attempts", order.attempts},
-              {"reason", order.last_reason},
+              {"reason", order.is_open() || !order.answer ? order.last_reason : ""},
               {"reference", order.answer ? order.answer->reference : std::string()},
               {"ordered_ms", order.ordered_at.value},
               {"next_attempt_ms", order.next_attempt.value}};

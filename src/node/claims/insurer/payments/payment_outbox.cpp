@@ -48,13 +48,18 @@ Result<std::unique_ptr<PaymentOutbox>> PaymentOutbox::open(const LocalStore& sto
                                                            PaymentService& service, Clock clock,
                                                            const Config& config) {
   std::unique_ptr<PaymentOutbox> out(new PaymentOutbox(store, service, std::move(clock), config));
-  TRY(const auto rows, store.scan(kOpenPayments, std::nullopt, LocalStore::kAllRows));
+  TRY(auto rows, store.scan(kOpenPayments, std::nullopt, LocalStore::kAllRows));
   Changes finished;
-  for (const auto& [decision, order] : rows) {
+  for (auto& [decision, order] : rows) {
     const bool is_rebuilt = order.is_open() && store.has(kRebuiltPayments, decision);
     if (is_rebuilt || store.has(kPostedPayments, decision)) {
       finished.erase(kOpenPayments, decision);
       continue;
+    }
+    if (order.is_open() && order.earlier_returns > 0 && order.answer &&
+        order.answer->at < config.restored_at) {
+      order.answer.reset();
+      store.put(kOpenPayments, decision, order);
     }
     out->open_.emplace(decision, order);
     if (order.is_open()) {
@@ -390,7 +395,7 @@ Result<void> PaymentOutbox::record_outcome(const Hash& id, const StatedOutcome& 
 }
 
 Result<void> PaymentOutbox::record_return(const Hash& decision, const StatedOutcome& stated,
-                                          std::string reason, TimeMs restored_at) {
+                                          std::string reason) {
   std::unique_lock lock(mutex_);
   TRY(std::vector<PaymentOrder> orders, orders_from(store_, decision));
   if (orders.empty()) return fail(Errc::not_found, "no payment of this decision was ordered here");
@@ -419,7 +424,7 @@ Result<void> PaymentOutbox::record_return(const Hash& decision, const StatedOutc
     changes.put(kPostedPayments, id, order);
   }
   PaymentOrder next = order_after_return(order, std::move(reason), now);
-  if (order.ordered_at > restored_at)
+  if (order.ordered_at > config_.restored_at)
     next.answer = PaymentAnswer{PaymentOutcome::refused, "", "", now};
   const Hash next_id = next.instruction.decision;
   changes.put(kOpenPayments, next_id, next);

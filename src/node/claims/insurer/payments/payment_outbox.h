@@ -99,6 +99,9 @@ class PaymentOutbox {
     /// Told when an order that follows a return is made or closed, which the chain does not show.
     /// It must not call this object.
     std::function<void(const ClaimId&)> on_return_changed = [](const ClaimId&) {};
+    /// The node's last loss of data. An order that follows a return may have been paid before it,
+    /// and lost with that data.
+    TimeMs restored_at{};
   };
   using OnPaid = std::function<void(const PaymentOrder&)>;
   using Clock = std::function<TimeMs()>;
@@ -142,10 +145,8 @@ class PaymentOutbox {
 
   /// Reverses the decision's payment with this reference, and makes the order that follows it. A
   /// repetition changes nothing. Returns: Errc::request_conflict if there is no such payment;
-  /// Errc::busy until it is posted; Errc::not_found. The order that follows one from before
-  /// `restored_at` may have been sent already, and lost with the node's data.
-  Result<void> record_return(const Hash& decision, const StatedOutcome& stated, std::string reason,
-                             TimeMs restored_at = {});
+  /// Errc::busy until it is posted; Errc::not_found.
+  Result<void> record_return(const Hash& decision, const StatedOutcome& stated, std::string reason);
 
   /// Marks an order as posted, so that it is not reported again. Does nothing if it already is.
   /// Returns: Errc::not_found; Errc::bad_argument if it is open.
