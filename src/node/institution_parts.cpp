@@ -368,7 +368,7 @@ Result<void> InstitutionParts::State::open_payments() {
   TRY(book_old_payments(*local, *payment_service, restored_at));
   const auto is_owed = [this](const PaymentOrder& one) {
     return is_order_owed(services.state(), one) && monitor.has_caught_up() &&
-           death_fetcher.has_asked();
+           death_fetcher.has_asked(one.claim);
   };
   const auto check = [this](const PaymentOrder& one) { return check_order(services, one); };
   const auto on_held = [this](std::size_t count) {
@@ -426,10 +426,15 @@ Result<void> InstitutionParts::State::open_claims() {
   money_tasks.emplace(SplitReader{services, *contents, *stays, *filings}, *counter, monitor);
   content_exchange = std::make_unique<ContentExchange>(
       services, *contents, std::bind_front(&Monitor::set_problem, &monitor, "contents"));
+  const auto has_died = [this](const PolicyId& policy) -> Result<bool> {
+    TRY(const Life life, life_of(services, policy));
+    return life.death.has_value();
+  };
   letters = std::make_unique<LetterOutbox>(
       services, claimants,
       LetterOutbox::Config{.program = config.letter_program,
-                           .program_limit_ms = config.letter_program_limit_ms});
+                           .program_limit_ms = config.letter_program_limit_ms,
+                           .has_died = has_died});
   letter_counter = std::make_unique<LetterCounter>(services, *letters);
   letter_routes = std::make_unique<LetterRoutes>(services, *letters, *letter_counter);
   TRY(regions::check_office_option(services));
@@ -704,7 +709,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  policy_class_routes(),
                  policy_balance_routes(),
                  policy_officer_routes(),
-                 policy_money_routes(),
+                 policy_money_routes(all.death_fetcher),
                  death_routes(all.death_register),
                  account_routes(all.accounts),
                  erasure_routes(*all.erasures, *all.destroyer),

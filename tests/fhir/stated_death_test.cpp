@@ -39,7 +39,7 @@ TEST_CASE("stated death: the Patient", "[bills]") {
       {"2026-03-02T16:00:00Z", 2},
       {"2026-03-02T23:00:00", 1},
       {"2026-03-03", 2},
-      {"2026-04-01", 2},
+      {"2026-04-01", 31},
       {"2026-02", 1},
       {"2026-03", 2},
       {"2025", 1},
@@ -60,6 +60,9 @@ TEST_CASE("stated death: the disposition, which makes another bill", "[bills]") 
   };
   CHECK(death_number(with_code("exp")) == 2);
   CHECK(death_number(with_code("home")) == 0);
+  json dated_later = with_code("exp");
+  dated_later["entry"][0]["resource"]["deceasedDateTime"] = "2026-04-01";
+  CHECK(death_number(dated_later) == 2);
   CHECK(comparable_bill(bill_in(with_code("exp"))) != comparable_bill(bill_in(with_code("home"))));
 }
 

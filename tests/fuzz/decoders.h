@@ -74,9 +74,10 @@ using NodeMessages = TypeTable<
     node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
     node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathsQuestion,
-    node::DeathsAnswer, node::DeathsPage, node::DeathReports, node::ReportedDeaths,
-    node::MisreportedRequest, node::MisreportedReply, node::FormQuestion, node::FormAnswer,
-    node::DeathFileQuestion, node::DeathFileAnswer, node::DebtQuestion, node::DebtAnswer>;
+    node::DeathsAnswer, node::DeathsPage, node::AskedPayees, node::DeathReports,
+    node::ReportedDeaths, node::MisreportedRequest, node::MisreportedReply, node::FormQuestion,
+    node::FormAnswer, node::DeathFileQuestion, node::DeathFileAnswer, node::DebtQuestion,
+    node::DebtAnswer>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

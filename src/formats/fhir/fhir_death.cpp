@@ -1,5 +1,6 @@
 #include "formats/fhir/fhir_death.h"
 
+#include <algorithm>
 #include <string>
 
 namespace baolian::fhir {
@@ -17,15 +18,16 @@ Result<bool> has_expired(const BundleEntry& encounter) {
   return false;
 }
 
-bool is_stated_before(const std::string& died, CivilDay discharged, int zone) {
+/// -1 for any day before the discharge.
+std::int64_t days_after_discharge(const std::string& died, CivilDay discharged, int zone) {
   if (const auto time = parse_fhir_time(died, zone)) {
     const auto day = civil_day(time->at, zone);
-    return day && *day < discharged;
+    return day ? std::max<std::int64_t>(std::int64_t{*day} - discharged, -1) : 0;
   }
   // A year, a month, or a time without its offset. Dates in this form sort as texts.
   const std::string date = died.substr(0, 10);
   const bool is_iso = date.size() == 4 || (date.size() > 4 && date[4] == '-');
-  return is_iso && date < format_civil_day(discharged).substr(0, date.size());
+  return is_iso && date < format_civil_day(discharged).substr(0, date.size()) ? -1 : 0;
 }
 
 }  // namespace
@@ -43,10 +45,10 @@ Result<std::optional<contracts::Problem>> stated_death(const BundleEntry& patien
   TRY(const bool is_expired, has_expired(encounter));
   if (!is_expired && !is_deceased(*patient.resource)) return std::optional<contracts::Problem>();
   const JsonNode* time = patient.resource->find("deceasedDateTime");
-  const bool is_before =
-      time != nullptr && is_stated_before(time->text, discharged, utc_offset_minutes);
-  return std::optional(
-      contracts::Problem{contracts::ProblemCode::possible_death, is_before ? 1 : 2});
+  std::int64_t days =
+      time != nullptr ? days_after_discharge(time->text, discharged, utc_offset_minutes) : 0;
+  if (is_expired) days = std::min<std::int64_t>(days, 0);
+  return std::optional(contracts::Problem{contracts::ProblemCode::possible_death, 2 + days});
 }
 
 }  // namespace baolian::fhir

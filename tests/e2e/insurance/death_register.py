@@ -17,6 +17,7 @@ from support.settlement_network import City, bill, calendar, person_number
 A, B = "insurer-0", "insurer-1"
 HOSPITAL, OFFICER, CLERK = "hospital-a", "bureau-officer", "hospital-a-registrar"
 HEIR = "999999198505040046"
+EXPIRED = {"hospitalization": {"dischargeDisposition": {"coding": [{"code": "exp"}]}}}
 NUMBERS = itertools.count(1)
 
 
@@ -44,10 +45,11 @@ class Insured:
         self.net.cli(OFFICER, "policy", "approve", file, *options)
         self.net.cli(f"{node}-registrar", "policy", "send", file)
 
-    def stay(self, route: str = "discharges", patient: Json | None = None, encounter: Json | None = None) -> Json:
-        """After `discharges` the payout goes by bank."""
-        items = [{"name": "drug", "class": "C", "amount": "20000"}]
-        bundle = bill(f"S{self.number[-6:]}", self.number, {"from": "2026-06-01", "to": "2026-06-05", "invoices": [{"number": 1, "public": "0", "items": items}]})
+    def stay(self, route: str = "discharges", patient: Json | None = None, encounter: Json | None = None, first: int = 1, amount: str = "20000") -> Json:
+        """After `discharges` the payout goes by bank. `first` is the day of admission in June."""
+        items = [{"name": "drug", "class": "C", "amount": amount}]
+        days = {"from": f"2026-06-{first:02}", "to": f"2026-06-{max(5, first + 1):02}"}
+        bundle = bill(f"S{first}-{self.number[-6:]}", self.number, {**days, "invoices": [{"number": first, "public": "0", "items": items}]})
         bundles.resources(bundle, "Patient")[0].update(patient or {})
         bundles.resources(bundle, "Encounter")[0].update(encounter or {})
         answer = self.city.ask(CLERK, f"/v1/{route}", bundle)
@@ -78,8 +80,8 @@ class Insured:
     def registered(self) -> str | None:
         return next((one["died_on"] for one in self.net.cli(OFFICER, "death", "list")["deaths"] if one["person"] == self.number), None)
 
-    def name_heir(self) -> None:
-        heir = self.file(HEIR)
+    def name_heir(self, number: str = HEIR) -> None:
+        heir = self.file(number)
         for member in "registrar", "adjuster":
             self.net.cli(f"{B}-{member}", "policy", "payee", self.policies[B], "--person-file", heir, "--form=G-1")
 
@@ -113,25 +115,94 @@ def death_after_the_grant(one: Insured) -> None:
     check(one.stay("counter/settle?wait_ms=30000")["complete"], "nobody has died yet")
     one.city.pause(HOSPITAL)
     one.net.cli(OFFICER, "death", "import", one.file(f"身份证号,死亡日期\n{one.number},2026-05-30\n"))
-    answer(one.city, f"{B}-adjuster", one.has_task("2026-05-30", ["grant_stands"])["id"])
+    answer(one.city, f"{B}-adjuster", one.has_task("2026-05-30", ["grant_stands"])["id"], "--choice=grant_stands")
     check(not one.task(), "the grant stands")
     one.city.resume(HOSPITAL)
 
 
 def death_in_the_stay(at_counter: Insured, by_bank: Insured, mistaken: Insured, earlier: Insured) -> None:
-    expired = {"hospitalization": {"dischargeDisposition": {"coding": [{"code": "exp"}]}}}
-    split = at_counter.stay("counter/settle?wait_ms=30000", encounter=expired)
+    split = at_counter.stay("counter/settle?wait_ms=30000", encounter=EXPIRED)
+    check("name the heir" in str(split), f"the clerk can tell the family: {split}")
     check(split["complete"] and split["payers"][0]["pays_fen"] == 280_000 and not at_counter.task(), f"the counter settles at once: {split}")
     for one in by_bank, mistaken:
-        one.stay(encounter=expired)
+        one.stay(encounter=EXPIRED)
         one.has_task("Name the heir", ["alive"])
         one.is_held()
     by_bank.name_heir()
     by_bank.is_paid()
-    answer(mistaken.city, f"{B}-adjuster", mistaken.task()["id"])
+    answer(mistaken.city, f"{B}-adjuster", mistaken.task()["id"], "--choice=alive")
     mistaken.is_paid()
     earlier.stay(patient={"deceasedDateTime": "2026-06-04T23:00:00+08:00"})
     earlier.has_task("Decide the claim", ["alive"])
+
+
+def silent_correction(one: Insured) -> None:
+    one.stay(encounter=EXPIRED)
+    one.has_task("Name the heir", ["alive"])
+    one.stay("discharges?bill_version=1", amount="21000")
+    one.city.wait("the correction is decided", lambda: any((fact["name"], fact.get("text")) == ("decision_number", "2") for fact in one.task().get("facts", [])))
+    one.has_task("Name the heir", ["alive"])
+    one.is_held()
+
+
+def reversed_bill(one: Insured) -> None:
+    one.stay(encounter=EXPIRED)
+    one.has_task("Name the heir", ["alive"])
+    one.net.cli(CLERK, "counter", "reverse", f"S1-{one.number[-6:]}")
+    one.stay(first=8, amount="40000")
+    one.has_task("Decide the claim", ["alive"])
+
+
+def stay_after_a_stated_death(one: Insured) -> None:
+    one.stay(encounter=EXPIRED)
+    one.has_task("Name the heir", ["alive"])
+    stating = one.claim
+    one.stay(first=8)
+    task = one.has_task("Decide the claim", ["alive"])
+    check("2026-06-05" in str(task["facts"]) and stating in str(task["facts"]), f"the task names the day and the bill: {task}")
+    answer(one.city, f"{B}-adjuster", task["id"], "--choice=alive")
+    one.claim = stating
+    one.is_paid()
+
+
+def heir_of_the_living(one: Insured) -> None:
+    def enter(*options: str) -> Json:
+        return one.net.cli(OFFICER, "death", "import", *options, fine=(0, 1))
+
+    enter(one.file(f"身份证号,死亡日期\n{one.number},2026-06-08\n"))
+    one.name_heir()
+    answer(one.city, OFFICER, enter("--alive", one.file(one.number))["tasks"][0], "--choice=enter")
+    one.stay()
+    one.has_task("A death was taken back", [])
+    one.is_held()
+    one.name_heir()
+    one.is_paid()
+
+
+def dead_heirs(one: Insured) -> None:
+    """Neither heir has a policy."""
+    earlier, later = "999999194001010013", "999999194001010021"
+    one.net.cli(OFFICER, "death", "import", one.file(f"身份证号,死亡日期\n{earlier},2026-06-01\n"))
+    refusal = one.net.cli(f"{B}-registrar", "policy", "payee", one.policies[B], "--person-file", one.file(earlier), "--form=G-1", fine=(1, 2, 3))
+    check("recorded the death" in str(refusal), refusal)
+    asked = one.net.cli("bureau-compliance", "audit", "staff", "--about", earlier, "--action", "death question")["entries"]
+    check([entry["member"] for entry in asked] == [one.net.institution(B)], f"the bureau has recorded who asked: {asked}")
+    one.name_heir(later)
+    one.net.cli(OFFICER, "death", "import", one.file(f"身份证号,死亡日期\n{later},2026-06-09\n{one.number},2026-06-08\n"))
+    one.stay()
+    one.has_task("Name the heir", [])
+    one.is_held()
+    one.name_heir()
+    one.is_paid()
+
+
+def bill_lost_in_restore(one: Insured) -> None:
+    backup = back_up(one.city, B)
+    one.stay(encounter=EXPIRED)
+    one.has_task("Name the heir", ["alive"])
+    restore(one.city, B, backup)
+    one.has_task("lost the bill", ["alive"])
+    one.city.wait("the order is held", lambda: one.order().get("held") == "possible_death")
 
 
 def old_list_after_alive(one: Insured, other: Insured) -> None:
@@ -197,7 +268,8 @@ def test(_network: object, options: argparse.Namespace) -> None:
         city = City(options, 2, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"))
         try:
             products = start_with_products(city)
-            scenes = [stay_after_death, death_in_the_stay, bad_lines, bureau_is_away, death_after_the_grant, old_list_after_alive]
+            scenes = [stay_after_death, death_in_the_stay, bad_lines, bureau_is_away, death_after_the_grant, old_list_after_alive,
+                      silent_correction, reversed_bill, stay_after_a_stated_death, heir_of_the_living, dead_heirs, bill_lost_in_restore]
             casts = [[Insured(city, products) for _ in range(scene.__code__.co_argcount)] for scene in scenes]
             days.go_to(date(2026, 6, 10))
             for scene, cast in zip(scenes, casts):

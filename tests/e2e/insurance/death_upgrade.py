@@ -47,7 +47,7 @@ def play(city: City, warned: Insured, closed: Insured, later: Insured) -> None:
     check(not tasks(city, "bureau-officer", "reported_death"), "no officer looks at a death twice")
     upgrade(city, HOSPITAL)
     task = warned.has_task("The stay ended", ["grant_stands"])
-    answer(city, f"{B}-adjuster", task["id"])
+    answer(city, f"{B}-adjuster", task["id"], "--choice=grant_stands")
     later.stay()
     later.has_task("2026-06-08", [])
     later.is_held()

@@ -61,4 +61,14 @@ TEST_CASE("deaths: a death before the discharge concerns the grant, any death th
   CHECK(next_death_step(facts) == DeathStep::name_heir);
 }
 
+TEST_CASE("deaths: the number of a bill's problem gives the latest day of death", "[deaths]") {
+  contracts::ClaimPayload bill;
+  bill.discharged_day = 100;
+  CHECK_FALSE(stated_day_of_death(bill).has_value());
+  const auto [number, day] = GENERATE(
+      table<std::int64_t, std::uint32_t>({{1, 99U}, {2, 100U}, {12, 110U}, {INT64_MIN, 99U}}));
+  bill.problems.push_back({contracts::ProblemCode::possible_death, number});
+  CHECK(stated_day_of_death(bill).value() == day);
+}
+
 }  // namespace baolian::node::deaths_test

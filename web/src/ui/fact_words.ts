@@ -60,6 +60,8 @@ export const factWords = defineWords({
   orders: ['待付款笔数', 'Waiting orders'],
 
   died_on: ['身故日期', 'Died on'],
+  died_by: ['身故日期不晚于', 'Died on or before'],
+  stated_by_claim: ['载明身故的理赔', 'Stated by the bill of claim'],
   source: ['信息来源', 'Source'],
   granted: ['应赔金额', 'Granted'],
   unpaid: ['尚未支付', 'Not paid yet'],
@@ -143,11 +145,11 @@ export const valueWords = defineWords({
   'no entry': ['未登记', 'no entry'],
   'not stated': ['未注明', 'not stated'],
   'death import': ['导入的名单', 'an imported list'],
-  "before the bill's day of discharge": ['早于账单的出院日', "before the bill's day of discharge"],
   alive: ['健在', 'alive'],
   register: ['医保局身故登记', "the bureau's register"],
   policy: ['本公司保单', 'one of our policies'],
   bill: ['医院账单', 'a bill'],
+  lost_bill: ['账单在节点恢复时丢失，请向医院核实患者是否身故', 'a restore has lost the bill; ask the hospital whether the patient died'],
   warning: ['医院此前的提醒', 'an earlier warning of a hospital'],
 });
 

@@ -184,8 +184,8 @@ export const kindAdvice = defineWords({
     'This institution is both the hospital and the insurer, so nobody can countersign a decision. Settle the stay outside the network.',
   ],
   possible_death: [
-    '身故登记或账单显示被保险人已身故。请核实；属实的，请在保单页面指定继承人为收款人。',
-    "The register or a bill says that the insured person has died. Check that. If it is true, name the heir as payee on the policy's page.",
+    '身故登记或账单显示被保险人已身故。请核实；属实的，请在保单页面指定继承人为收款人。身故已撤销的，请重新指定收款人。',
+    "The register or a bill says that the insured person has died. Check that. If it is true, name the heir as payee on the policy's page. If the death was taken back, name the payee again.",
   ],
   similar_repayment: [
     '已有相似的退款记录，本次尚未登记。请与银行流水核对。',
@@ -269,7 +269,7 @@ export const choiceWords = defineWords({
   same_person: ['确为同一人', 'It is the same person'],
   send_again: ['重新付款', 'Send it again'],
   grant_stands: ['维持赔付决定', 'The grant stands'],
-  alive: ['已核实，被保险人健在', 'The person is alive'],
+  alive: ['被保险人健在，照常付款', 'The person is alive: pay as usual'],
   enter: ['按此登记', 'Enter it'],
   reject: ['不予登记', 'Keep the register as it is'],
 });

@@ -12,13 +12,12 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/enrolled_policies.h"
-#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 namespace {
 
-/// The number of problem 15 if the stated day is before the day of discharge.
-constexpr std::int64_t kDiedBeforeDischarge = 1;
+/// The number of problem 15 for a death on the day of discharge. Each day later adds 1.
+constexpr std::int64_t kDiedAtDischarge = 2;
 
 /// The bureau's entry, else this insurer's old note.
 Result<std::optional<DeathEntry>> known_entry(const Services& services, const std::string& person) {
@@ -45,16 +44,8 @@ Result<std::optional<DeathEntry>> entry_of_claim(const Services& services, const
   return entry_of_insured(services, claim->policy, id);
 }
 
-/// A statement lapses with its claim, and when an officer or an adjuster later says "alive".
-Result<bool> statement_stands(const Services& services, const ClaimId& id,
-                              const StatedDeath& stated, const std::optional<DeathEntry>& entry) {
-  const auto claim = contracts::find_claim(services.state(), id);
-  if (!claim || contracts::is_over(claim->phase)) return false;
-  if (entry && entry->died_on == kNoDeath && entry->entered_at > stated.known_at) return false;
-  TRY(const std::vector<TaskAnswer> answers, services.tasks.answers(as_subject(id)));
-  return std::ranges::none_of(answers, [&](const TaskAnswer& one) {
-    return one.kind == kPossibleDeath && one.choice == kPersonIsAlive && one.at >= stated.known_at;
-  });
+bool counts_for(const ClaimId& claim, const ClaimId& stated_by, const StatedDeath& stated) {
+  return stated.denied_at == TimeMs{} && (stated.source == DeathSource::bill || stated_by == claim);
 }
 
 std::optional<Death> earliest_death(const std::vector<Death>& all) {
@@ -65,46 +56,48 @@ std::optional<Death> earliest_death(const std::vector<Death>& all) {
   return out;
 }
 
-/// `claim`: zeros if there is none.
-Result<std::optional<Death>> death_by_all_sources(const Services& services, const PolicyId& policy,
-                                                  const ClaimId& claim) {
+}  // namespace
+
+Result<Life> life_of(const Services& services, const PolicyId& policy, const ClaimId& claim) {
+  Life out;
   std::vector<Death> all;
   TRY(const auto entry, entry_of_insured(services, policy, claim));
+  const TimeMs registered_alive =
+      entry && entry->died_on == kNoDeath ? entry->entered_at : TimeMs{};
   if (entry && entry->died_on != kNoDeath) {
     const DeathSource source = entry->policy ? DeathSource::policy : DeathSource::of_register;
     all.push_back({entry->died_on, source, entry->known_at, true});
   }
+  out.alive_at = registered_alive;
   TRY(const auto policies, policies_of_same_person(services, policy));
   for (const auto& one : policies) {
     const auto own = contracts::find_death(services.state(), one.first);
     if (own && own->died_on != kNoDeath)
       all.push_back({own->died_on, DeathSource::policy, own->recorded_at, true});
+    if (own && own->died_on == kNoDeath) out.alive_at = std::max(out.alive_at, own->recorded_at);
     TRY(const auto statements, services.store.scan_of(kStatedDeaths, one.first));
     for (const auto& [key, stated] : statements) {
-      if (stated.source == DeathSource::warning && key.second != claim) continue;
-      TRY(const bool stands, statement_stands(services, key.second, stated, entry));
-      if (stands) all.push_back({stated.day, stated.source, stated.known_at, false});
+      out.alive_at = std::max(out.alive_at, stated.denied_at);
+      if (counts_for(claim, key.second, stated) && registered_alive <= stated.known_at)
+        all.push_back({stated.day, stated.source, stated.known_at, false, key.second});
     }
   }
-  return earliest_death(all);
-}
-
-}  // namespace
-
-Result<std::optional<Death>> death_of(const Services& services, const ClaimId& claim) {
-  const auto row = contracts::find_claim(services.state(), claim);
-  if (!row) return std::optional<Death>();
-  return death_by_all_sources(services, row->policy, claim);
-}
-
-Result<std::optional<Death>> death_of_insured(const Services& services, const PolicyId& policy) {
-  return death_by_all_sources(services, policy, ClaimId{});
+  out.death = earliest_death(all);
+  if (out.death || out.alive_at == TimeMs{}) return out;
+  for (const auto& one : policies) {
+    TRY(const auto named_at, services.store.get(kPayeeTimes, one.first));
+    if (named_at && *named_at > out.alive_at) return out;
+  }
+  out.is_payee_in_doubt = true;
+  return out;
 }
 
 Result<bool> died_before(const Services& services, const ClaimId& claim,
                          std::uint32_t discharged_day) {
-  TRY(const auto death, death_of(services, claim));
-  return death && death->is_before(discharged_day);
+  const auto row = contracts::find_claim(services.state(), claim);
+  if (!row) return false;
+  TRY(const Life life, life_of(services, row->policy, claim));
+  return life.death && life.death->is_before(discharged_day);
 }
 
 Result<bool> is_dead(const Services& services, const std::string& person) {
@@ -123,27 +116,47 @@ Result<bool> is_dead(const Services& services, const std::string& person) {
 Result<void> note_stated_death(const Services& services, const ClaimId& claim,
                                const contracts::ClaimPayload& bill) {
   const auto row = contracts::find_claim(services.state(), claim);
-  if (!row || row->insurer() != services.self) return ok();
+  const auto day = stated_day_of_death(bill);
+  if (!day || !row || row->insurer() != services.self) return ok();
   const std::pair key{row->policy, claim};
   TRY(const auto noted, services.store.get(kStatedDeaths, key));
-  const bool was_stated = noted && noted->source == DeathSource::bill;
-  if (std::ranges::count(bill.problems, contracts::ProblemCode::possible_death,
-                         &contracts::Problem::code) == 0) {
-    if (was_stated) services.store.erase(kStatedDeaths, key);
-    return ok();
-  }
-  const std::uint32_t day =
-      states_death_before_discharge(bill) ? std::max(bill.discharged_day, 1U) - 1 : kDayNotStated;
-  if (was_stated && noted->day == day) return ok();
+  if (noted && noted->source == DeathSource::bill && noted->day == *day) return ok();
   const TimeMs since = row->payload.version == 1 ? row->filed_at : newest_block_time(services);
-  services.store.put(kStatedDeaths, key, {.day = day, .known_at = since});
+  services.store.put(kStatedDeaths, key, {.day = *day, .known_at = since});
   return ok();
 }
 
-bool states_death_before_discharge(const contracts::ClaimPayload& bill) {
-  return std::ranges::any_of(bill.problems, [](const contracts::Problem& one) {
-    return one.code == contracts::ProblemCode::possible_death && one.detail == kDiedBeforeDischarge;
-  });
+void note_lost_bill(const Services& services, const PolicyId& policy, const ClaimId& claim) {
+  const auto noted = services.store.get(kStatedDeaths, {policy, claim});
+  if (!noted || (*noted && (*noted)->denied_at == TimeMs{})) return;
+  services.store.put(kStatedDeaths, {policy, claim},
+                     {.source = DeathSource::lost_bill, .known_at = newest_block_time(services)});
+}
+
+Result<Changes> deny_stated_deaths(const Services& services, const ClaimId& claim, TimeMs at) {
+  Changes out;
+  const auto row = contracts::find_claim(services.state(), claim);
+  if (!row) return out;
+  TRY(const auto policies, policies_of_same_person(services, row->policy));
+  for (const auto& one : policies) {
+    TRY(auto statements, services.store.scan_of(kStatedDeaths, one.first));
+    for (auto& [key, stated] : statements) {
+      if (!counts_for(claim, key.second, stated)) continue;
+      stated.denied_at = at;
+      out.put(kStatedDeaths, key, stated);
+    }
+  }
+  return out;
+}
+
+std::optional<std::uint32_t> stated_day_of_death(const contracts::ClaimPayload& bill) {
+  const auto stated = std::ranges::find(bill.problems, contracts::ProblemCode::possible_death,
+                                        &contracts::Problem::code);
+  if (stated == bill.problems.end()) return std::nullopt;
+  const std::int64_t days =
+      std::clamp<std::int64_t>(stated->detail, 1, INT32_MAX) - kDiedAtDischarge;
+  return static_cast<std::uint32_t>(
+      std::clamp<std::int64_t>(bill.discharged_day + days, 1, kDayNotStated));
 }
 
 Result<TimeMs> death_changed_at(const Services& services, const ClaimId& claim) {

@@ -24,23 +24,36 @@ struct Death {
   DeathSource source = DeathSource::bill;
   TimeMs known_at = {};       ///< block time
   bool is_confirmed = false;  ///< by an officer, in any of the sources
+  ClaimId stated_by = {};     ///< the claim of the bill; zeros for other sources
 
   bool is_before(std::uint32_t other) const { return day < other; }
 };
 
-Result<std::optional<Death>> death_of(const Services& services, const ClaimId& claim);
-/// For a stay that has no claim yet.
-Result<std::optional<Death>> death_of_insured(const Services& services, const PolicyId& policy);
+struct Life {
+  std::optional<Death> death = {};
+  TimeMs alive_at = {};  ///< when a death was last taken back; 0: never
+  /// No death stands, and nobody has named a payee since `alive_at`: a named one may be an heir.
+  bool is_payee_in_doubt = false;
+};
+
+/// Of the policy's person. `claim` adds what concerns only that claim.
+Result<Life> life_of(const Services& services, const PolicyId& policy, const ClaimId& claim = {});
 /// Only adjusters make or raise the claim's grant then.
 Result<bool> died_before(const Services& services, const ClaimId& claim,
                          std::uint32_t discharged_day);
 /// Whether an officer has confirmed the death of the person with this normalized number.
 Result<bool> is_dead(const Services& services, const std::string& person);
 
-/// Remembers what the claim's present bill says, because reading a bill is a recorded access.
+/// Remembers what the claim's present bill says, because reading a bill is a recorded access. A
+/// statement stands until a person says `alive`: a silent correction or a reversal does not end it.
 Result<void> note_stated_death(const Services& services, const ClaimId& claim,
                                const contracts::ClaimPayload& bill);
-bool states_death_before_discharge(const contracts::ClaimPayload& bill);
+/// The node cannot read the bill again, so a person must say whether it states a death.
+void note_lost_bill(const Services& services, const PolicyId& policy, const ClaimId& claim);
+/// The rows of an adjuster's `alive`, which ends all statements that count for the claim.
+Result<Changes> deny_stated_deaths(const Services& services, const ClaimId& claim, TimeMs at);
+/// The latest day on which the patient can have died, by the bill; nullopt if it states no death.
+std::optional<std::uint32_t> stated_day_of_death(const contracts::ClaimPayload& bill);
 
 /// The block time at which the register last changed for the claim's person; 0: never.
 Result<TimeMs> death_changed_at(const Services& services, const ClaimId& claim);

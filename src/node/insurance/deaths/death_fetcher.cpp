@@ -1,5 +1,7 @@
 #include "node/insurance/deaths/death_fetcher.h"
 
+#include <spdlog/spdlog.h>
+
 #include <algorithm>
 #include <chrono>
 
@@ -8,6 +10,7 @@
 #include "contracts/operations.h"
 #include "contracts/policies/life.h"
 #include "crypto/sealed_box.h"
+#include "node/claims/insurer/payments/payee.h"
 #include "node/insurance/deaths/old_deaths.h"
 #include "node/persons/consents/consent_request.h"
 
@@ -68,7 +71,9 @@ DeathFetcher::DeathFetcher(const Services& services, Ports ports)
     : services_(services),
       ports_(std::move(ports)),
       fetches_(services.reconciler, {.name = "death_fetches", .backoff = {1'000, 60'000}},
-               [this] { return fetch_all(); }) {
+               [this] { return fetch_all(); }),
+      payee_questions_(services.reconciler, {.name = "payee_deaths"},
+                       [this] { return ask_about_waiting_payees(); }) {
   services.peers.serve(kDeathsChangedCall, [this](const InstitutionId& from, const DeathsChanged&) {
     if (std::ranges::count(bureaus_with_register(services_), from) > 0) fetches_.wake();
     return DeathsChangedReply{};
@@ -106,6 +111,61 @@ void DeathFetcher::on_connection(const InstitutionId& institution) {
     reported_.erase(institution);  // its node may come from a backup
   }
   fetches_.wake();
+}
+
+bool DeathFetcher::has_asked(const ClaimId& claim) {
+  if (asked_ != wanted_) return false;
+  const auto row = contracts::find_claim(services_.state(), claim);
+  if (!row) return true;
+  // The order's own check holds it if the payee cannot be read.
+  const Result<std::string> payee = payee_of_claim(services_, *row, /*insured=*/"");
+  if (!payee || payee->empty()) return true;
+  {
+    const MutexLock lock(mutex_);
+    if (asked_payees_.contains(*payee)) return true;
+    if (waiting_payees_.size() < kDeathsOfMessage) waiting_payees_.emplace(*payee, row->policy);
+  }
+  payee_questions_.wake();
+  return false;
+}
+
+Result<Next> DeathFetcher::ask_about_waiting_payees() {
+  std::map<std::string, PolicyId> payees;
+  {
+    const MutexLock lock(mutex_);
+    payees = waiting_payees_;
+  }
+  if (!payees.empty()) ask_about(payees);
+  const MutexLock lock(mutex_);
+  for (const auto& one : payees) {
+    if (waiting_payees_.erase(one.first) > 0) asked_payees_.insert(one.first);
+  }
+  return Next::done();
+}
+
+void DeathFetcher::ask_about(const std::map<std::string, PolicyId>& payees) const {
+  AskedPayees asked;
+  for (const auto& one : payees) asked.payees.push_back({one.first});
+  const auto ask_one = [&](const InstitutionId& bureau) -> Result<void> {
+    TRY(Bytes sealed, seal_to_node(services_, bureau, encode(asked)));
+    TRY(DeathsPage page, ask(bureau, {.payees = std::move(sealed)}));
+    for (GivenDeath& one : page.deaths) {
+      if (payees.contains(one.person)) one.policies.push_back(payees.at(one.person));
+    }
+    return keep(page);
+  };
+  for (const InstitutionId& bureau : bureaus_with_register(services_)) {
+    if (const auto done = ask_one(bureau); !done)
+      spdlog::warn("a register of deaths has not answered about payees: {}", done.error().context);
+  }
+}
+
+Result<DeathsPage> DeathFetcher::ask(const InstitutionId& bureau,
+                                     const DeathsQuestion& question) const {
+  TRY(const DeathsAnswer answer, services_.peers.call(kDeathsCall, bureau, question));
+  TRY(const crypto::Secret plain,
+      crypto::open_sealed(services_.keys.vault_encryption(), answer.sealed));
+  return decode<DeathsPage>(plain.view());
 }
 
 RecoveryPart DeathFetcher::recovery_part() const {
@@ -152,6 +212,11 @@ Result<Next> DeathFetcher::fetch_all() {
     }
   }
   TRY(update_task(silent));
+  {
+    const MutexLock lock(mutex_);
+    waiting_payees_.clear();
+    asked_payees_.clear();
+  }
   asked_ = wanted;
   for (const auto& [bureau, policies] : registered) {
     if (const auto sent = report(bureau, policies); !sent) retry(bureau, sent.error());
@@ -163,10 +228,7 @@ Result<std::set<PolicyId>> DeathFetcher::fetch(const InstitutionId& bureau, Heig
   std::set<PolicyId> out;
   DeathsQuestion question{.height = height};
   do {
-    TRY(const DeathsAnswer answer, services_.peers.call(kDeathsCall, bureau, question));
-    TRY(const crypto::Secret plain,
-        crypto::open_sealed(services_.keys.vault_encryption(), answer.sealed));
-    TRY(const DeathsPage page, decode<DeathsPage>(plain.view()));
+    TRY(const DeathsPage page, ask(bureau, question));
     if (page.next && page.next <= question.after)
       return fail(Errc::bad_argument, "its pages are not in order");
     TRY(keep(page));

@@ -19,10 +19,27 @@ struct DeathsQuestion {
   RequestId request{};
   Height height{};
   std::optional<Salt> after{};
+  Bytes payees{};
 
   FIELDS(DeathsQuestion){FIELD(request, "names the answer"),
                          FIELD(height, "which the bureau must have first"),
-                         FIELD(after, "`next` of the page before")};
+                         FIELD(after, "`next` of the page before"),
+                         FIELD(payees, at_most(1024 * 1024),
+                               "AskedPayees, sealed to the bureau's vault key; empty: customers")};
+};
+
+struct AskedPayee {
+  std::string person{};
+
+  FIELDS(AskedPayee){FIELD(person, at_most(128), "normalized number")};
+};
+
+/// Heirs and guardians need no policy, so the bureau cannot check them. It records each question.
+struct AskedPayees {
+  Version<1> version{};
+  std::vector<AskedPayee> payees{};
+
+  FIELDS(AskedPayees){FIELD(payees, at_most(kDeathsOfMessage), "in any order")};
 };
 
 struct GivenDeath {
@@ -37,7 +54,7 @@ struct GivenDeath {
       FIELD(died_on, "civil day; 0: alive"),
       FIELD(entered_at, "of two entries the later one counts"),
       FIELD(is_of_chain, "the chain has shown it since that time"),
-      FIELD(policies, at_most(65'535), "of the person at the asking insurer; at least one"),
+      FIELD(policies, at_most(65'535), "of the person at the asking insurer"),
   };
 };
 

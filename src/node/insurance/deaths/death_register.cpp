@@ -8,6 +8,7 @@
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/base/staff_log.h"
 #include "node/runtime/tasks/task_routes.h"
 
 namespace baolian::node {
@@ -115,6 +116,28 @@ std::vector<PolicyId> policies_of_entry(const Services& services, const DeathEnt
   return out;
 }
 
+/// The log has the insurer's id in place of a member's.
+Result<std::vector<DeathRow>> deaths_of_payees(const Services& services,
+                                               const InstitutionId& insurer, BytesView sealed) {
+  if (std::ranges::count(institutions_of_kind(services, ledger::InstitutionKind::insurer),
+                         insurer) == 0)
+    return fail(Errc::not_authorized, "only an insurer has payees");
+  TRY(const crypto::Secret plain, crypto::open_sealed(services.keys.vault_encryption(), sealed));
+  TRY(const AskedPayees asked, decode<AskedPayees>(plain.view()));
+  std::set<std::string> persons;
+  for (const AskedPayee& one : asked.payees) persons.insert(one.person);
+  const StaffEntry look{
+      services.clock(), contracts::id_cast<MemberId>(insurer), "death question", "", "", {}};
+  TRY(services.staff_log.add_looks(look, api::civil_today(services), persons));
+  std::vector<DeathRow> out;
+  for (const std::string& person : persons) {
+    const std::pair key{DeathList::registered, death_key(services, person)};
+    TRY(const auto entry, services.store.get(kDeaths, key));
+    if (entry) out.push_back({key, *entry});
+  }
+  return out;
+}
+
 }  // namespace
 
 DeathRegister::DeathRegister(const Services& services)
@@ -175,17 +198,19 @@ Served<DeathsAnswer> DeathRegister::give(const InstitutionId& insurer,
                                          const DeathsQuestion& question) const {
   if (!keeps_register(services_)) return {};
   if (services_.chain.height() < question.height) return question.height;
-  const auto rows =
-      deaths_in(services_.store, DeathList::registered, question.after, kDeathsOfMessage);
+  const bool is_of_payees = !question.payees.empty();
+  const auto rows = is_of_payees ? deaths_of_payees(services_, insurer, question.payees)
+                                 : deaths_in(services_.store, DeathList::registered, question.after,
+                                             kDeathsOfMessage);
   if (!rows) return {};
   DeathsPage page;
   for (const auto& [key, entry] : *rows) {
     std::vector<PolicyId> policies = policies_of_entry(services_, entry, insurer);
-    if (policies.empty()) continue;
+    if (policies.empty() && !is_of_payees) continue;
     page.deaths.push_back(
         {entry.person, entry.died_on, entry.entered_at, !entry.member, std::move(policies)});
   }
-  if (rows->size() == kDeathsOfMessage) page.next = rows->back().key.second;
+  if (!is_of_payees && rows->size() == kDeathsOfMessage) page.next = rows->back().key.second;
   auto sealed = seal_to_node(services_, insurer, encode(page));
   if (!sealed) return {};
   return DeathsAnswer{.sealed = *std::move(sealed)};

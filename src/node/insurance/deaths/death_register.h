@@ -1,5 +1,6 @@
 /// A bureau's register of deaths. Only a bureau links a person's pseudonyms at all insurers, so it
-/// gives each insurer the entries for that insurer's policies.
+/// gives each insurer the entries for that insurer's policies. It also answers about payees whom
+/// an insurer names, and enters each such question in its staff log.
 ///
 /// Only an officer changes an entry. Whatever differs from one waits in the task `reported_death`.
 ///

@@ -107,7 +107,8 @@ Result<void> check_day_of_earlier_death(
   });
   if (last == all.end() || contracts::find_death(services.state(), last->first)) return ok();
   const contracts::PolicyState& policy = last->second;
-  TRY(const auto death, death_of_insured(services, last->first));
+  TRY(const Life life, life_of(services, last->first));
+  const std::optional<Death>& death = life.death;
   if (!death || !death->is_confirmed || !death->is_before(day) || policy.life.ended_at == TimeMs{})
     return ok();
   const bool is_cut = policy.holds_its_days()
@@ -140,8 +141,8 @@ Result<bool> judge_death(const Services& services, std::uint32_t day, const Poli
 Result<bool> judge_alive(const Services& services, const PolicyId& id) {
   if (recorded_death(services.state(), id) != kNoDeath) return true;
   TRY(const auto all, policies_of_same_person(services, id));
-  TRY(const auto death, death_of_insured(services, id));
-  return death && death->is_confirmed && std::ranges::all_of(all, [&](const auto& one) {
+  TRY(const Life life, life_of(services, id));
+  return life.death && life.death->is_confirmed && std::ranges::all_of(all, [&](const auto& one) {
            return recorded_death(services.state(), one.first) == kNoDeath;
          });
 }

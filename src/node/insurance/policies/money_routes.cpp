@@ -6,8 +6,10 @@
 #include "attestation/person_number.h"
 #include "formats/fhir/money.h"
 #include "node/claims/common/claim_index.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/insurer/payments/payee.h"
 #include "node/claims/insurer/payments/payment_outbox.h"
+#include "node/insurance/deaths/death_fetcher.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/life_requests.h"
 #include "node/insurance/policies/life_routes.h"
@@ -94,8 +96,10 @@ Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy, cons
   const LocalStore& store = call.services.store;
   TRY(const auto stored, store.get(kPayees, policy));
   PolicyPayee out = stored.value_or(PolicyPayee());
+  TRY(const Life life, life_of(call.services, policy));
   // An adult who names the payee of the childhood again names it for the later policies too.
-  const bool is_new = number != out.payee || out.is_of_minor != scope.is_of_minor;
+  const bool is_new =
+      number != out.payee || out.is_of_minor != scope.is_of_minor || life.is_payee_in_doubt;
   const MemberId& member = call.member.member.id;
   bool is_confirmed = false;
   if (!is_new) {
@@ -121,11 +125,14 @@ Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy, cons
   for (const PolicyId& one : scope.policies) {
     if (one == policy || is_confirmed) changes.put(kPayees, one, out);
   }
+  if (is_confirmed)
+    changes.put(kPayeeTimes, policy, std::max(call.services.clock(), life.alive_at + 1));
   store.commit(std::move(changes));
   return out;
 }
 
-Result<v1::SetPayee::Out> set_payee(const ApiCall& call, const v1::SetPayee::In& in) {
+Result<v1::SetPayee::Out> set_payee(const DeathFetcher& deaths, const ApiCall& call,
+                                    const v1::SetPayee::In& in) {
   TRY(require_policy_life(call.services));
   const PolicyId& id = in.policy;
   const auto policy = contracts::find_policy(call.services.state(), id);
@@ -135,9 +142,6 @@ Result<v1::SetPayee::Out> set_payee(const ApiCall& call, const v1::SetPayee::In&
   TRY(const std::string number, v1::number_of(call.services, in.person));
   const auto read = read_person_number(number, call.services.genesis.person_id_systems);
   if (read && !read->defect.empty()) return api::bad_body("the payee's number: " + read->defect);
-  if (api::has_died(call.services, number)) {
-    return api::bad_body("an officer has recorded the death of that payee; name another one");
-  }
   if (read && is_minor(*read, civil_date(api::civil_today(call.services)))) {
     return api::bad_body("that payee is under 18; name a guardian");
   }
@@ -145,6 +149,11 @@ Result<v1::SetPayee::Out> set_payee(const ApiCall& call, const v1::SetPayee::In&
   if (std::ranges::count(scope.policies, id) == 0) {
     return api::bad_body(
         "the person begins this policy as an adult; name its payee from the 18th birthday on");
+  }
+  TRY(api::log_looks(call.services, call.member, "death question", {number}));
+  deaths.ask_about({{number, id}});
+  if (api::has_died(call.services, number)) {
+    return api::bad_body("an officer has recorded the death of that payee; name another one");
   }
   TRY(const PolicyPayee payee, take_payee(call, id, scope, number, in.form));
   const bool is_set = payee.proposed.empty();
@@ -163,10 +172,13 @@ Result<v1::SetPayee::Out> set_payee(const ApiCall& call, const v1::SetPayee::In&
 
 }  // namespace
 
-std::vector<ApiRoute> policy_money_routes() {
+std::vector<ApiRoute> policy_money_routes(const DeathFetcher& deaths) {
+  const auto set = [&deaths](const ApiCall& call, const v1::SetPayee::In& in) {
+    return set_payee(deaths, call, in);
+  };
   return {
       v1::route<v1::ReceivePremiums>(receive_premiums),
-      v1::route<v1::SetPayee>(set_payee),
+      v1::route<v1::SetPayee>(set),
   };
 }
 

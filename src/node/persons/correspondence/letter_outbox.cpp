@@ -175,6 +175,10 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
     if (decided.engine >= 5) facts.time = ledger::exact_chain_time(source.asked_at, zone);
     facts.money = way_of_money(decided, decision->settled->payee, kept.file.settlement->facts,
                                decision->payload_version);
+    if (facts.money == MoneyWay::bank && config_.has_died) {
+      TRY(const bool has_died, config_.has_died(claim.policy));
+      if (has_died) facts.money = MoneyWay::heir;
+    }
     const auto& grant = kept.file.settlement->facts.grant;
     facts.is_wrong_person = grant && grant->is_wrong_person;
     if (grant && decided.replacement)

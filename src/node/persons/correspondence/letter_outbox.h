@@ -47,6 +47,7 @@ class LetterOutbox {
   struct Config {
     std::vector<std::string> program;         ///< a program and its arguments; empty: counters only
     std::uint64_t program_limit_ms = 60'000;  ///< per letter
+    std::function<Result<bool>(const PolicyId&)> has_died = {};  ///< its insured person
   };
   /// `services` outlives this object.
   LetterOutbox(const Services& services, const ClaimantIndex& claimants, Config config);

@@ -35,6 +35,13 @@ Words money_words(MoneyWay way) {
     return {"本次应付的赔款将转入您的银行账户。",
             "What this decision adds goes to your bank account."};
   }
+  if (way == MoneyWay::heir) {
+    return {
+        "据本公司所知，被保险人已身故，本次应付的赔款将转入继承人的银行账户。"
+        "尚未登记继承人或情况不实的，请与本公司联系。",
+        "We were told that the insured person has died, so what this decision adds goes to the "
+        "heir's bank account. Contact us if no heir is named yet, or if we are mistaken."};
+  }
   if (way == MoneyWay::counter) {
     return {
         "赔款由医院或药店在结算时从您应付的费用中直接抵扣，不再转入您的银行账户。"

@@ -14,7 +14,7 @@
 namespace baolian::node {
 
 /// How the difference of a decision reaches the person.
-enum class MoneyWay : std::uint8_t { none, bank, counter, hospital };
+enum class MoneyWay : std::uint8_t { none, bank, counter, hospital, heir };
 MoneyWay way_of_money(const contracts::Decision& decision, contracts::PayeeKind payee,
                       const contracts::SettlementFacts& facts, std::uint32_t bill_version);
 

@@ -64,12 +64,14 @@ inline constexpr Table<InstitutionId, TimeMs> kDeathFetches{139, "death_fetches"
 
 enum class DeathSource : std::uint8_t {
   of_register = 1,
-  policy,   ///< this insurer's own record
-  bill,     ///< problem 15
-  warning,  ///< a warning or an open case of release 0.4, which concerns one claim
+  policy,     ///< this insurer's own record
+  bill,       ///< problem 15
+  warning,    ///< a warning or an open case of release 0.4, which concerns one claim
+  lost_bill,  ///< a restore has lost the bill of one unpaid claim
 };
 constexpr auto enum_names(DeathSource) {
-  return std::to_array<std::string_view>({"", "register", "policy", "bill", "warning"});
+  return std::to_array<std::string_view>(
+      {"", "register", "policy", "bill", "warning", "lost_bill"});
 }
 
 struct StatedDeath {
@@ -77,16 +79,20 @@ struct StatedDeath {
   DeathSource source = DeathSource::bill;
   std::uint32_t day = kDayNotStated;
   TimeMs known_at = {};
+  TimeMs denied_at = {};
 
   FIELDS(StatedDeath){
-      FIELD(source, "bill or warning"),
+      FIELD(source, "bill, warning or lost_bill"),
       FIELD(day, "the person died on this civil day at the latest"),
       FIELD(known_at, "block time"),
+      FIELD(denied_at, "when an adjuster answered `alive`; 0: never"),
   };
 };
 
 /// At an insurer: deaths that no officer has confirmed.
 inline constexpr Table<std::pair<PolicyId, ClaimId>, StatedDeath> kStatedDeaths{
     154, "stated_deaths", TableClass::work};
+/// When two members last named the policy's payee. Release 0.4 wrote no rows.
+inline constexpr Table<PolicyId, TimeMs> kPayeeTimes{245, "payee_times", TableClass::permanent};
 
 }  // namespace baolian::node

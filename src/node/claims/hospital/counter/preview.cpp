@@ -30,7 +30,7 @@ class PreviewRound {
     // A draft has no public settlement yet.
     file_.settlement.is_confirmed = is_confirmed || bill.details.settlement_number.empty();
     choose_map(parts.services, parts.contents, file_);
-    may_have_died_ = states_death_before_discharge(bill);
+    may_have_died_ = stated_day_of_death(bill).value_or(kDayNotStated) < bill.discharged_day;
   }
 
   std::uint64_t left() const {

@@ -7,6 +7,7 @@
 #include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/posted_openings.h"
@@ -45,36 +46,47 @@ Result<bool> is_grant_checked(const Services& services, const ClaimId& id, const
          have_adjusters_decided_after(services, id, death.known_at);
 }
 
-Result<std::uint64_t> owed_to_insured(const Services& services, const ClaimId& id,
-                                      const contracts::ClaimState& claim) {
+Result<void> add_unpaid_orders(const Services& services, const ClaimId& id,
+                               const contracts::ClaimState& claim, const Life& life,
+                               DeathFacts& out) {
   TRY(const std::uint64_t unpaid, unpaid_amount(services, id));
-  if (unpaid == 0) return unpaid;
-  const Result<std::string> insured = ClaimantIndex(services.store).get(id);
-  if (!insured && insured.error().code == Errc::not_found) return unpaid;
-  if (!insured) return insured.error();
-  TRY(const std::string payee, payee_of_claim(services, claim, *insured));
-  return payee == *insured ? unpaid : 0;
+  if (unpaid == 0) return ok();
+  const Result<std::string> claimant = ClaimantIndex(services.store).get(id);
+  if (!claimant && claimant.error().code != Errc::not_found) return claimant.error();
+  const std::string insured = claimant ? *claimant : "";
+  if (life.death) {
+    TRY(const std::string payee, payee_of_claim(services, claim, insured));
+    TRY(const bool is_heir_dead, is_dead(services, payee));
+    if (payee == insured || is_heir_dead) out.owed_to_the_dead = unpaid;
+  } else {
+    TRY(const std::string named, named_payee(services, claim.policy));
+    if (!named.empty() && named != insured) out.owed_to_heir_of_the_living = unpaid;
+  }
+  return ok();
 }
 
 Result<std::optional<DeathFacts>> read_death_facts(const Services& services, const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim || claim->insurer() != services.self) return std::optional<DeathFacts>();
-  TRY(const auto death, death_of(services, id));
-  if (!death) return std::optional<DeathFacts>();
-  DeathFacts out{.death = *death, .is_in_review = claim->phase == contracts::ClaimPhase::in_review};
+  TRY(const Life life, life_of(services, claim->policy, id));
+  if (!life.death && !life.is_payee_in_doubt) return std::optional<DeathFacts>();
+  DeathFacts out{.death = life.death.value_or(Death{}),
+                 .is_in_review = claim->phase == contracts::ClaimPhase::in_review};
   TRY(add_standing_grant(services, id, *claim, out));
-  if (out.granted > 0 && death->is_before(out.discharged_day)) {
-    TRY(out.is_grant_checked, is_grant_checked(services, id, *death));
+  if (out.granted > 0 && out.death.is_before(out.discharged_day)) {
+    TRY(out.is_grant_checked, is_grant_checked(services, id, out.death));
   }
-  TRY(out.owed_to_the_dead, owed_to_insured(services, id, *claim));
+  TRY(add_unpaid_orders(services, id, *claim, life, out));
   return std::optional(out);
 }
 
-std::string stated_day_text(const Death& death) {
-  if (death.day == kDayNotStated || death.source == DeathSource::warning) return "not stated";
-  // The day would show that of the discharge, which only a recorded access may.
-  if (death.source == DeathSource::bill) return "before the bill's day of discharge";
-  return death_day_text(death.day);
+void add_death_facts(const Death& death, std::vector<TaskFact>& out) {
+  const bool is_of_bill = death.source == DeathSource::bill;
+  const bool has_day = death.day != kDayNotStated && death.source != DeathSource::warning;
+  out.push_back(
+      {is_of_bill ? "died_by" : "died_on", has_day ? death_day_text(death.day) : "not stated"});
+  out.push_back({"source", std::string(enum_name(death.source))});
+  if (is_of_bill) out.push_back({"stated_by_claim", death.stated_by.hex()});
 }
 
 std::optional<StaffTask> death_task(const ClaimId& id, const contracts::ClaimState& claim,
@@ -86,18 +98,23 @@ std::optional<StaffTask> death_task(const ClaimId& id, const contracts::ClaimSta
       "The stay ended after the death. End the policy with 'policy end --reason death', or let the "
       "grant stand.",
       "A bank order would go to the dead person. Name the heir with 'policy payee'.",
+      "A death was taken back, and the payee may be an heir. Name the right payee with 'policy "
+      "payee', also if it is the same one or the insured person.",
   });
   const DeathStep step = next_death_step(facts);
   if (step == DeathStep::none) return std::nullopt;
   StaffTask out{.label = id.hex().substr(0, 12), .choices = {}, .holds = {Held::bank_order}};
   out.facts = {{"policy", claim.policy.hex()},
-               {"decision_number", std::to_string(claim.next_decision - 1)},
-               {"died_on", stated_day_text(facts.death)},
-               {"source", std::string(enum_name(facts.death.source))},
-               {"next", kSteps.at(static_cast<std::size_t>(step))}};
+               {"decision_number", std::to_string(claim.next_decision - 1)}};
+  if (step != DeathStep::name_payee) add_death_facts(facts.death, out.facts);
+  out.facts.push_back({"next", facts.death.source == DeathSource::lost_bill
+                                   ? "A restore has lost the bill, so ask the hospital whether the "
+                                     "patient has died. If so, name the heir with 'policy payee'."
+                                   : kSteps.at(static_cast<std::size_t>(step))});
   if (step == DeathStep::check_grant) out.choices.emplace_back(kGrantStands);
   // Only an officer takes back what an officer has confirmed.
-  if (!facts.death.is_confirmed) out.choices.emplace_back(kPersonIsAlive);
+  if (step != DeathStep::name_payee && !facts.death.is_confirmed)
+    out.choices.emplace_back(kPersonIsAlive);
   return out;
 }
 
@@ -108,6 +125,7 @@ DeathStep next_death_step(const DeathFacts& facts) {
     if (facts.is_in_review) return DeathStep::decide;
     if (facts.granted > 0 && !facts.is_grant_checked) return DeathStep::check_grant;
   }
+  if (facts.owed_to_heir_of_the_living > 0) return DeathStep::name_payee;
   return facts.owed_to_the_dead > 0 ? DeathStep::name_heir : DeathStep::none;
 }
 
@@ -116,9 +134,9 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
   TRY(const auto facts, read_death_facts(services, claim));
   const DeathStep step = facts ? next_death_step(*facts) : DeathStep::none;
   if (!facts || step == DeathStep::none) return std::optional<PayoutCase>();
-  return std::optional(
-      PayoutCase{kKind, cause_of(kKind, claim),
-                 step == DeathStep::name_heir ? facts->owed_to_the_dead : facts->granted});
+  const std::uint64_t owed = facts->owed_to_the_dead + facts->owed_to_heir_of_the_living;
+  return std::optional(PayoutCase{kKind, cause_of(kKind, claim),
+                                  step >= DeathStep::name_heir ? owed : facts->granted});
 }
 
 TaskKind death_task_kind(const Services& services, std::function<void(const PolicyId&)> on_answer) {
@@ -132,16 +150,30 @@ TaskKind death_task_kind(const Services& services, std::function<void(const Poli
     const auto id = contracts::id_cast<ClaimId>(subject);
     if (const auto claim = contracts::find_claim(services.state(), id)) check(claim->policy);
   };
+  const auto deny = [&services](const StaffTask& task,
+                                const TaskAnswer& answer) -> Result<Changes> {
+    if (answer.choice != kPersonIsAlive) return Changes();
+    return deny_stated_deaths(services, contracts::id_cast<ClaimId>(task.subject), answer.at);
+  };
+  // The day of a bill's death can be that of its discharge.
+  const auto log_look = [](const ApiCall& call, const StaffTask& task) {
+    const auto person = ClaimantIndex(call.services.store).get(task.subject);
+    return person ? api::log_looks(call.services, call.member, "task show", {*person}) : ok();
+  };
   return {.name = kPossibleDeath,
           .summary =
-              "The insured person has died, or a bill says so: check the grant, and name the heir. "
-              "'policy end --reason alive' takes a wrong record back.",
+              "The insured person may have died. To confirm a death, name the heir; that needs no "
+              "answer. The choice 'alive' denies the death, and the bank then pays the insured "
+              "person. 'grant_stands' keeps a grant for a stay after the death. Only 'policy end "
+              "--reason alive' takes an officer's record back.",
           .roles = {ledger::Role::claims_adjuster},
           .may_hold = {Held::bank_order},
           .subjects = subjects_in(services.store, kPayoutCases),
           .find = find,
           .ends_with_answer = false,
-          .on_answer = wake};
+          .effect = deny,
+          .on_answer = wake,
+          .on_show = log_look};
 }
 
 }  // namespace baolian::node

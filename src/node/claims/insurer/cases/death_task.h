@@ -1,5 +1,5 @@
 /// The task `possible_death`: a grant for a stay that ended after a death, or a bank order to a
-/// dead person.
+/// dead person, or to the heir of a living one.
 #pragma once
 
 #include <optional>
@@ -19,9 +19,10 @@ struct DeathFacts {
   std::uint64_t granted = 0;
   bool is_grant_checked = false;       ///< by adjusters who knew of the death
   std::uint64_t owed_to_the_dead = 0;  ///< by bank
+  std::uint64_t owed_to_heir_of_the_living = 0;
 };
 
-enum class DeathStep : std::uint8_t { none, decide, check_grant, name_heir };
+enum class DeathStep : std::uint8_t { none, decide, check_grant, name_heir, name_payee };
 /// What adjusters do next. Each step holds the claim's bank orders.
 DeathStep next_death_step(const DeathFacts& facts);
 

@@ -12,6 +12,7 @@
 #include "crypto/sealed_box.h"
 #include "formats/fhir/money.h"
 #include "node/claims/common/claim_work.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
@@ -223,10 +224,13 @@ Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
     return ok();
   }
   TRY(const contracts::ClaimsDecide content, posted_decision(services_, id, number));
+  const auto state = contracts::find_decision(services_.state(), id, number);
   if (!find_posted(services_.store, services_.state(), id, number)) {
+    // Before the amounts, from which the bank order follows.
+    if (state && state->paid_at == TimeMs{} && !services_.records.contains(claim->payload))
+      note_lost_bill(services_, claim->policy, id);
     TRY(fetch_openings(id, *claim, content));
   }
-  const auto state = contracts::find_decision(services_.state(), id, number);
   // Nothing else is left to do for a decision that is paid and explained.
   const bool is_over = state && state->paid_at != TimeMs{} && state->explained_at != TimeMs{};
   return is_over ? ok() : find_person(id, *claim, content);
@@ -265,6 +269,7 @@ Result<void> OpeningsRecovery::find_person(const ClaimId& id, const contracts::C
   if (services_.records.contains(claim.payload)) {
     // A corrected bill that contradicts its report may name another person.
     if (const auto file = open_case(services_, contents_, id); file && file->differences.empty()) {
+      TRY(note_stated_death(services_, id, file->payload));
       claimants_.keep(id, file->payload.person.value);
       return write_explanation(*file, content);
     }

@@ -72,7 +72,8 @@ Result<PreviewAnswer> preview_grant(const Services& services, const PublicConten
   TRY(const auto sums, contracts::sums_before_bill(year, bill.claim, bill.order));
   TRY(bill.decision, contracts::pay_expenses(terms, contracts::kEngineVersionMax, sums,
                                              bill.invoices, question.expenses, bill.stay_expenses));
-  TRY(const auto death, death_of_insured(services, question.policy));
+  TRY(const Life life, life_of(services, question.policy));
+  const std::optional<Death>& death = life.death;
   if (death && death->is_before(question.last_day) && bill.decision.granted() > before.granted())
     return PreviewAnswer{{}, true, {}};
   const auto& above = terms.additions.person_above;
