@@ -9,7 +9,8 @@
 
 namespace baolian::node {
 
-/// Each `code` is the id of a rule, or `possible_death`. The texts quote the bill, so they are only for its sender.
+/// Each `code` is the id of a rule, or `possible_death`. The texts quote the bill, so they are only
+/// for its sender.
 std::vector<BillFault> bill_warnings(const Services& services, const contracts::ClaimPayload& bill);
 
 }  // namespace baolian::node
