@@ -23,7 +23,7 @@ BillStatement stating(const std::string& valid, const std::string& cancelled = "
 
 BillStatement sent_at(BillStatement statement, std::uint8_t sender, std::uint64_t updated) {
   statement.sender = MemberId::from(Bytes(MemberId::kSize, sender));
-  statement.updated = TimeMs{updated};
+  statement.updated_by = statement.updated = TimeMs{updated};
   return statement;
 }
 
@@ -95,6 +95,9 @@ TEST_CASE("times count only between the files of one sender", "[node][inbox]") {
   CHECK(newest_among({sent_at(old, 1, 0), sent_at(next, 1, 20)}) == -1);
   CHECK(newest_among({sent_at(old, 1, 10), sent_at(next, 1, 20), sent_at(old, 1, 30)}) == 0);
   CHECK(newest_among({sent_at(old, 1, 20), sent_at(stating("B", "A"), 1, 10)}) == -1);
+  BillStatement ahead = sent_at(old, 1, 60);
+  ahead.updated_by = TimeMs{10};
+  CHECK(newest_among({ahead, sent_at(next, 1, 12)}) == -1);
 }
 
 TEST_CASE("a time passes over no invoice that nobody has cancelled", "[node][inbox]") {

@@ -72,14 +72,15 @@ Result<std::vector<TaskFact>> money_due_before(const Services& services, const R
   return out;
 }
 
-/// A lost stay lacks its receipt by the usual rule, once it is on the list. An office has no cash
+/// A total from the backup does not count for a stay that has changed since. An office has no cash
 /// book to enter: its hospitals send their totals again when they see the question.
 Result<Changes> reopen_after_restore(const Services& services, const Restore& restore) {
   Changes out;
-  TRY(const auto lost, stays_reported_since(services, restore.backup_at));
-  for (const EncounterId& stay : lost) out.put(kCounterStays, stay, Mark());
+  TRY(auto stays, stays_reported_since(services, restore.backup_at));
+  for (const EncounterId& stay : stays) out.put(kCounterStays, stay, Mark());
   TRY(const auto relayed, services.store.keys(kOfficeStays, std::nullopt, LocalStore::kAllRows));
-  for (const EncounterId& stay : relayed) {
+  stays.insert(stays.end(), relayed.begin(), relayed.end());
+  for (const EncounterId& stay : stays) {
     TRY(StayJournal journal, read_stay_journal(services, stay));
     if (journal.entries.empty() || !restore.is_after(journal.entries.back().at)) continue;
     journal.visit.question = ReceiptQuestion::not_booked;

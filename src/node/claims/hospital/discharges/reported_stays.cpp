@@ -286,7 +286,7 @@ std::string stay_number(const Services& services, const EncounterId& id,
   if (const auto totals = or_throw(services.store.get(kBillTotals, record_list)))
     return totals->number;
   const auto bill = or_throw(services.store.get(kBills, record_list));
-  if (!bill) return "";
+  if (!bill) return or_throw(stay_inbox(services, id)).number;
   const auto kept =
       or_throw(services.store.get(kStaysOfBills, copy_name(services, bill->stripped)));
   return kept && kept->encounter == id ? kept->number : "";

@@ -41,8 +41,8 @@ Result<std::vector<InboxEntry>> reported_entries(const Services& services,
       store.scan_of(kBillSenders, name_of(services, "", "senders\n" + list.hex())));
   std::vector<InboxEntry> out(std::max<std::size_t>(senders.size(), 1), entry);
   for (std::size_t i = 0; i < senders.size(); ++i) {
-    out[i].says.sender = senders[i].key.second;
-    out[i].says.updated =
+    out[i].says.sender = clock_of_sender(services, senders[i].key.second);
+    out[i].says.updated_by = out[i].says.updated =
         services.config.trust_bill_times ? senders[i].value : updated.value_or(TimeMs{});
   }
   return out;
@@ -99,6 +99,12 @@ std::vector<Hash> earlier_readings(contracts::ClaimPayload bill) {
 }
 
 }  // namespace
+
+MemberId clock_of_sender(const Services& services, const MemberId& sender) {
+  const auto member = member_by_id(services.state(), services.self, sender);
+  const bool is_clerk = member && member->member.kind != ledger::MemberKind::system;
+  return is_clerk ? MemberId::from(Bytes(MemberId::kSize, 0xFF)) : sender;
+}
 
 std::string invoice_charges_text(const contracts::ClaimPayload& bill, std::size_t index) {
   const contracts::Invoice& invoice = bill.invoices[index];

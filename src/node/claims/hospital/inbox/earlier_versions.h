@@ -7,6 +7,9 @@
 
 namespace baolian::node {
 
+/// BillStatement::sender. Each system has its own clock. All clerks send files of the billing system.
+MemberId clock_of_sender(const Services& services, const MemberId& sender);
+
 /// Sets `inbox.reported`. A reported version that the inbox lacks counts as accepted. Returns: the
 /// errors of the local store.
 Result<void> enter_reported_version(const Services& services,

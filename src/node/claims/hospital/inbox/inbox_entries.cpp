@@ -41,7 +41,7 @@ BillStatement statement_of(const Services& services, const fhir::Discharge& disc
                     .is_interim = bill.details.is_interim,
                     .discharged = bill.discharged,
                     .completes = bills_with_less_stated(bill),
-                    .sender = message.options.sender,
+                    .sender = clock_of_sender(services, message.options.sender),
                     .first_seen = message.arrived};
   if (!bill.invoices.empty()) out.bill = hashes_of(bill).bill;
   for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
@@ -60,6 +60,7 @@ BillStatement statement_of(const Services& services, const fhir::Discharge& disc
     for (const std::string& number : out.cancelled) out.cancelled_issues.push_back({number});
   }
   out.updated = update_time(services, discharge.source_bundle, message.arrived);
+  out.updated_by = std::min(out.updated, message.arrived);
   out.version = crypto::sha256(as_bytes(fmt::format(
       "{}\n{}\n\n{}", out.bill.hex(), fmt::join(out.cancelled, "\n"), fmt::join(out.calls, "\n"))));
   return out;

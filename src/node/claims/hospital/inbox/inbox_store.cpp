@@ -29,6 +29,7 @@ void merge_repetitions(const Services& services, std::vector<InboxEntry>& entrie
     }
     next->arrived = std::min(next->arrived, old->arrived);
     next->says.first_seen = std::min(next->says.first_seen, old->says.first_seen);
+    next->says.updated_by = std::max(next->says.updated_by, old->says.updated_by);
     next->says.updated = std::max(next->says.updated, old->says.updated);
     next->says.is_accepted = next->says.is_accepted || old->says.is_accepted;
     old = entries.erase(old);

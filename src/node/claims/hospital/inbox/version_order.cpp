@@ -96,18 +96,19 @@ bool follows_by_content(const BillStatement& x, const BillStatement& y, const St
          std::ranges::count(x.completes, y.bill) > 0;
 }
 
-/// A time says nothing about an invoice that `x` does not have and no version cancels.
+/// A time says nothing about an invoice that `x` does not have and no version cancels. But it
+/// contradicts a version that replaces `x`, which makes a circle.
 bool follows_by_time(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
   const auto is_passed_over = [&](const StatedInvoice& one) {
     return !x.has_invoice(one.number) && !all.cancelled.contains(one.number);
   };
   if (x.sender != y.sender || x.sender.is_zero() || may_drop_invoices(y, x, all) ||
-      std::ranges::any_of(y.invoices, is_passed_over)) {
+      (std::ranges::any_of(y.invoices, is_passed_over) && !replaces_invoice(y, x))) {
     return false;
   }
   const TimeMs before = all.updated.at({y.version, y.sender});
   return before != TimeMs{} &&
-         x.updated > std::max(before, all.lapsed_time.at({x.version, x.sender}));
+         x.updated_by > std::max(before, all.lapsed_time.at({x.version, x.sender}));
 }
 
 bool follows_version(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {

@@ -43,6 +43,7 @@ struct BillStatement {
   std::vector<Hash> completes = {};
   MemberId sender = {};
   TimeMs updated = {};
+  TimeMs updated_by = {};
   TimeMs first_seen = {};
   std::vector<Hash> named = {};
   bool is_accepted = false;
@@ -62,8 +63,9 @@ struct BillStatement {
       FIELD(is_interim, "the stay goes on"),
       FIELD(discharged, "as in the bill"),
       FIELD(completes, at_most(kStatedMax), "the same bill with less stated, as `bill`"),
-      FIELD(sender, "zero: not known"),
+      FIELD(sender, "whose clock it has; zero: not known"),
       FIELD(updated, "by the sender's clock; zero: not stated"),
+      FIELD(updated_by, "the same, or the arrival if that clock is ahead"),
       FIELD(first_seen, "its arrival, which can raise a doubt and never ends one"),
       FIELD(named, at_most(kStatedMax), "the versions that its `bill_version` meant"),
       FIELD(is_accepted, "a person chose it, so it follows all that have lapsed"),
