@@ -105,6 +105,19 @@ def lost_refund(hospital):
     check((split["paid_fen"], split["due_now_fen"]) == (340_000, 0), f"the cash book counts: {split}")
 
 
+def lost_reversal(hospital):
+    """The patient got everything back after the backup, and nobody enters that again."""
+    net = hospital.net
+    backup = hospital.back_up()
+    stay_id = net.cli(CLERK, "counter", "show", "ZY-DEMO-00002")["stay"]
+    net.cli(CLERK, "counter", "reverse", stay_id, "--bill-version", 2, "--wait-ms", 30_000)
+    net.cli(CLERK, "counter", "leave", stay_id, "--paid", "0.00")
+    hospital.restore(backup)
+    net.resume(HOSPITAL)
+    split = wait_for("the split", 60, lambda: net.cli(CLERK, "counter", "show", stay_id, fine=None).get("number") and hospital.split(stay_id))
+    check(split["receipt_missing"] and split["due_now_fen"] == 0, f"the refund is not offered again: {split}")
+
+
 def lost_bills(hospital, persons):
     net = hospital.net
     known = len(hospital.claims())
@@ -138,6 +151,7 @@ def test(make, options):
     queued_bill(hospital)
     lost_refund(hospital)
     lost_bills(hospital, many)
+    lost_reversal(hospital)
 
 
 network.main(test, bills=200)
