@@ -89,14 +89,16 @@ TEST_CASE("list file: its id stays when its entries change", "[product]") {
   CHECK(read().list != first.list);
   list["publisher"] = "another insurer";
   CHECK(read().id != first.id);
-  list = json::parse(write_list_json(first));
+  list = example("list-critical-illnesses");
+  list["id"] = first.id.hex();
   CHECK(read().list == first.list);
   list["name"]["en"] = "renamed";
   CHECK(read().id == first.id);
 
   list["kind"] = "institutions";
   list["entries"] = json::array({"第一医院", "hospital-b"});
-  CHECK(json::parse(write_list_json(read()))["entries"] == json::array({"hospital-b", "第一医院"}));
+  CHECK(read().list.entries == std::vector<contracts::CodeRange>{{"", "hospital-b", "hospital-b"},
+                                                                 {"", "第一医院", "第一医院"}});
   list["entries"].push_back(" ");
   CHECK(says(read_list_json(list.dump()), "empty"));
   list["kind"] = "code_map";

@@ -280,12 +280,9 @@ TEST_CASE("product json: what people get wrong is named by its place", "[gateway
 TEST_CASE("code map json: the example has every relation and the codes of every example",
           "[gateway][product]") {
   const contracts::CodeMap map = example_map();
-  const auto back = read_code_map_json(write_code_map_json(map));
-  REQUIRE(back.has_value());
-  CHECK(*back == map);
-  contracts::CodeMap copied = map;
-  copied.entries.back().source += "\xC2\xAD";
-  const auto invisible = read_code_map_json(write_code_map_json(copied));
+  auto copied = nlohmann::json::parse(example("catalog/icd10-clinical-to-insurance.json"));
+  copied["entries"][0]["source"] = "K35.800\xC2\xAD";
+  const auto invisible = read_code_map_json(copied.dump());
   REQUIRE_FALSE(invisible.has_value());
   CHECK(invisible.error().context.find("U+00AD") != std::string::npos);
   for (const auto relation : {contracts::Relation::exact, contracts::Relation::approximate,

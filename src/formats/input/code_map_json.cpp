@@ -1,7 +1,6 @@
 #include "formats/input/code_map_json.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "formats/fhir/strict_object.h"
 #include "formats/input/json_parts.h"
@@ -14,7 +13,6 @@ using contracts::CodeMap;
 using contracts::MapEntry;
 using contracts::MapTarget;
 using contracts::SystemVersion;
-using Json = nlohmann::ordered_json;
 
 Result<SystemVersion> read_system(fhir::StrictObject& map, std::string_view key) {
   TRY(fhir::StrictObject object, map.object(key));
@@ -43,10 +41,6 @@ Result<MapEntry> read_entry(fhir::StrictObject& object) {
   return out;
 }
 
-Json system_json(const SystemVersion& system) {
-  return {{"system", system.system}, {"version", system.version}};
-}
-
 }  // namespace
 
 Result<CodeMap> read_code_map_json(std::string_view text) {
@@ -64,23 +58,6 @@ Result<CodeMap> read_code_map_json(std::string_view text) {
   TRY(contracts::check_code_map(out));
   TRY(ledger::check_field_limits(out));
   return out;
-}
-
-std::string write_code_map_json(const CodeMap& map) {
-  Json out = {{"name", {{"zh", map.name.zh}, {"en", map.name.en}}},
-              {"source", system_json(map.source)},
-              {"target", system_json(map.target)},
-              {"provenance", map.provenance},
-              {"entries", Json::array()}};
-  for (const MapEntry& entry : map.entries) {
-    Json targets = Json::array();
-    for (const MapTarget& target : entry.targets) {
-      targets.push_back({{"code", target.code}, {"name", target.name}});
-    }
-    out["entries"].push_back(
-        {{"source", entry.source}, {"relation", enum_name(entry.relation)}, {"targets", targets}});
-  }
-  return out.dump(1) + '\n';
 }
 
 }  // namespace baolian::input

@@ -5,7 +5,6 @@
 ///  "targets": [{"code","name"}]}]}
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include "contracts/adjudication/code_map.h"
@@ -20,8 +19,5 @@ inline constexpr std::size_t kCodeMapBytesMax = std::size_t{16} << 20;
 /// are unknown, missing or out of order, and for what check_code_map() refuses. The error names the
 /// place.
 Result<contracts::CodeMap> read_code_map_json(std::string_view text);
-
-/// Writes the map in the form that read_code_map_json() reads. Requires: a map that it accepts.
-std::string write_code_map_json(const contracts::CodeMap& map);
 
 }  // namespace baolian::input

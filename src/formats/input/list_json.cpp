@@ -1,7 +1,6 @@
 #include "formats/input/list_json.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "contracts/adjudication/terms.h"
 #include "formats/fhir/text_encoding.h"
@@ -66,22 +65,6 @@ Result<ListFile> read_list_json(std::string_view text) {
   TRY(out.id, read_list_id(object, list));
   TRY(object.finish());
   return out;
-}
-
-std::string write_list_json(const ListFile& file) {
-  using Ordered = nlohmann::ordered_json;
-  const contracts::CodeList& list = file.list;
-  Ordered out = {{"kind", enum_name(list.kind)},
-                 {"id", file.id.hex()},
-                 {"name", {{"zh", list.name.zh}, {"en", list.name.en}}},
-                 {"entries", Ordered::array()}};
-  for (const contracts::CodeRange& one : list.entries) {
-    out["entries"].push_back(
-        list.kind == CatalogKind::institutions
-            ? Ordered(one.first)
-            : Ordered{{"system", one.system}, {"first", one.first}, {"last", one.last}});
-  }
-  return out.dump(1) + '\n';
 }
 
 }  // namespace baolian::input

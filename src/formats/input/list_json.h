@@ -5,7 +5,6 @@
 ///  "entries": [{"system","first","last"}]}. The entries of kind "institutions" are names or ids.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include "contracts/adjudication/product.h"
@@ -28,8 +27,5 @@ bool is_list_json(std::string_view text);
 /// Reads and checks a list. Entries may be in any order and repeated.
 /// Returns: Errc::bad_json, limit_exceeded; Errc::bad_argument, naming the place.
 Result<ListFile> read_list_json(std::string_view text);
-
-/// Writes the list with its id, in the form that read_list_json() reads.
-std::string write_list_json(const ListFile& file);
 
 }  // namespace baolian::input

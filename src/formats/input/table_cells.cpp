@@ -1,10 +1,10 @@
 #include "formats/input/table_cells.h"
 
 #include <algorithm>
-#include <array>
 
 #include "core/normalized_text.h"
 #include "formats/input/table.h"
+#include "formats/input/table_words.h"
 
 namespace baolian::input {
 
@@ -76,16 +76,13 @@ TableCells split_row(std::string_view row, std::string_view separators) {
 }
 
 bool is_about_list(const std::vector<std::string>& cells) {
-  constexpr std::array<std::string_view, 11> kWords{"合计",   "总计",  "小计",    "共计",
-                                                    "总人数", "填表",  "制表",    "审核",
-                                                    "经办人", "TOTAL", "SUBTOTAL"};
+  const Words kWords{"合计", "总计", "小计",   "共计",  "总人数",  "填表",
+                     "制表", "审核", "经办人", "TOTAL", "SUBTOTAL"};
   bool is_first = true;
   for (const std::string& cell : cells) {
     const std::string text = normalized(cell);
     if (text.empty()) continue;
-    for (const std::string_view word : kWords) {
-      if (text == word || (is_first && text.starts_with(word))) return true;
-    }
+    if (is_first ? starts_with_any(text, kWords) : is_any(text, kWords)) return true;
     is_first = false;
   }
   return false;

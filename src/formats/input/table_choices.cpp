@@ -8,7 +8,6 @@
 #include <charconv>
 
 #include "core/normalized_text.h"
-#include "formats/input/table_cells.h"
 
 namespace baolian::input {
 namespace {

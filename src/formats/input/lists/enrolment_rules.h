@@ -2,7 +2,6 @@
 /// ones, so that a node refuses only for what it alone knows.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>

@@ -4,7 +4,6 @@
 
 #include "contracts/accounts/accounts.h"
 #include "contracts/calendar.h"
-#include "contracts/membership/membership.h"
 #include "contracts/operations.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"

@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "core/mutex.h"
 #include "node/claims/accounts/account_sums.h"
 
 namespace baolian::node {

@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <deque>
-#include <map>
 #include <set>
 #include <string>
 #include <tuple>
-#include <utility>
 
 #include "contracts/adjudication/bill.h"
 #include "contracts/adjudication/terms.h"

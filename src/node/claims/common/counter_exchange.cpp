@@ -1,6 +1,5 @@
 #include "node/claims/common/counter_exchange.h"
 
-#include "contracts/membership/membership.h"
 #include "crypto/sealed_box.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/submit/readiness.h"

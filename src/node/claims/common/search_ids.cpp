@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include "claims/claim_rows.h"
-#include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "core/normalized_text.h"
 #include "node/claims/common/claim_index.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <functional>
 
-#include "claims/claim_rows.h"
 #include "claims/decision_sums.h"
 #include "crypto/pedersen.h"
 #include "node/runtime/store/commitment_openings.h"

@@ -6,12 +6,9 @@
 #include "claims/claim_rows.h"
 #include "contracts/claims/payers.h"
 #include "formats/fhir/money.h"
-#include "node/claims/common/claim_index.h"
-#include "node/claims/common/term_facts.h"
 #include "node/claims/years/owed_grants.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/case_answers.h"
-#include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/tables.h"
 

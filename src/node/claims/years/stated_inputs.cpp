@@ -4,7 +4,6 @@
 #include <array>
 #include <set>
 #include <string>
-#include <utility>
 
 #include "core/normalized_text.h"
 #include "node/claims/common/term_facts.h"

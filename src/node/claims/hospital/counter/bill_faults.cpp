@@ -1,6 +1,5 @@
 #include "node/claims/hospital/counter/bill_faults.h"
 
-#include <algorithm>
 #include <map>
 
 #include "contracts/adjudication/explain.h"

@@ -1,14 +1,11 @@
 #include "node/claims/hospital/counter/counter_routes.h"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 #include <vector>
 
 #include "attestation/person_number.h"
 #include "contracts/adjudication/explain_words.h"
-#include "contracts/adjudication/payout.h"
-#include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
 #include "node/claims/common/tag_scope.h"
@@ -23,7 +20,6 @@
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
-#include "node/records/access/record_access.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
@@ -92,26 +88,19 @@ std::optional<BillFault> rejection_fault(const ExaminedBill& bill) {
                          "that bill again first, or give another stay a number of its own",
                      "就诊 " + lost +
                          " 使用同一就诊号，其账单已因磁盘故障丢失；请先重新发送该账单，如为另一次就"
-                         "诊，请改用新的就诊号",
-                     {},
-                     {}};
+                         "诊，请改用新的就诊号"};
   }
   if (place.is_ambiguous) {
     return BillFault{"stay_ambiguous",
                      "the bill may correct either of two stays with this number; check its person, "
                      "days and invoice number",
-                     "该就诊号下有两次就诊，无法确定更正哪一次；请核对患者、日期和票据号码",
-                     {},
-                     {}};
+                     "该就诊号下有两次就诊，无法确定更正哪一次；请核对患者、日期和票据号码"};
   }
   const std::optional<std::string>& other = bill.reported_as;
   if (!other) return std::nullopt;
   return BillFault{
-      "invoice_already_reported",
-      taken_invoice_advice(*other),
-      "该账单的票据已随就诊号 " + *other + " 上报；如需更正，请用该就诊号发送，或先将其冲红",
-      {},
-      {}};
+      "invoice_already_reported", taken_invoice_advice(*other),
+      "该账单的票据已随就诊号 " + *other + " 上报；如需更正，请用该就诊号发送，或先将其冲红"};
 }
 
 BillFault other_person_note(const EncounterId& stay) {
@@ -312,17 +301,13 @@ bool Counter::note_look(const ApiCall& call, const Commitment& bill, bool is_rec
   return looks_.contains(key);
 }
 
-Result<void> Counter::record_look(const ApiCall& call, const EncounterId& stay) {
-  return record_looks(*this, call, {stay});
-}
-
 Result<std::optional<HomeRegions::Locked>> Counter::lock_export(const EncounterId& stay) const {
   TRY(const auto task, find_export(splits_.services, stay));
   return task ? std::optional(homes_.lock(stay)) : std::nullopt;
 }
 
 Result<Split> Counter::show(const ApiCall& call, const EncounterId& stay) {
-  TRY(record_look(call, stay));
+  TRY(record_looks(*this, call, {stay}));
   const ExportSender sender = clerk_of(call);
   TRY(const auto locked, lock_export(stay));
   if (locked) TRY(homes_.exchange(*locked, stay, sender));
@@ -619,7 +604,7 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                                                       : outcome.message));
   }
   // The insurers decide meanwhile, and need more blocks than this entry.
-  if (const Result<void> recorded = record_look(call, outcome.encounter); !recorded) {
+  if (const auto recorded = record_looks(*this, call, {outcome.encounter}); !recorded) {
     return rewrap(
         recorded.error(), recorded.error().code,
         "the bill is reported, but the split cannot be shown: " + cause_of(recorded.error()));

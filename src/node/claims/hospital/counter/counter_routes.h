@@ -73,7 +73,6 @@ class Counter {
   Result<std::optional<HomeRegions::Locked>> lock_export(const EncounterId& stay) const;
   /// Asks the insurers that wait for a paper or a person why, but not after `end`.
   void add_reasons(Split& split, std::chrono::steady_clock::time_point end) const;
-  Result<void> record_look(const ApiCall& call, const EncounterId& stay);
 
   const SplitReader splits_;
   const Previewer previews_;

@@ -4,7 +4,6 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "node/claims/hospital/counter/counter_api.h"
 #include "node/claims/hospital/counter/exported_stays.h"

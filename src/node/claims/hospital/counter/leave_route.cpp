@@ -1,7 +1,7 @@
 /// Counter: reads the facts of `counter leave`, and writes what its rule returns.
 #include "crypto/random.h"
-#include "node/claims/hospital/counter/counter_routes.h"
 #include "node/claims/hospital/counter/leave.h"
+#include "node/claims/hospital/counter/looks.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
@@ -70,7 +70,7 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   const ExportSender sender{.clerk = call.member.member.id, .since = call.services.clock()};
   TRY(const auto locked, lock_export(stay));
   // Also without the network the patient must be able to leave.
-  const Result<void> recorded = record_look(call, stay);
+  const Result<void> recorded = record_looks(*this, call, {stay});
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   const Result<bool> is_new = record_leaving(stays_.hold(stay), splits_, call, in);
   // The stay is this hospital's, so it is amounts that were not found.

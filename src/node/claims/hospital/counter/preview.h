@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "node/claims/hospital/counter/bill_faults.h"
 #include "node/claims/hospital/counter/bureau_client.h"
 #include "node/claims/hospital/counter/cover.h"
 

@@ -8,7 +8,6 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/hash.h"
-#include "crypto/random.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/reported_numbers.h"
 #include "node/claims/common/search_ids.h"

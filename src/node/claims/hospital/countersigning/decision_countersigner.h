@@ -11,7 +11,6 @@
 #include <functional>
 #include <map>
 #include <mutex>
-#include <optional>
 
 #include "node/claims/common/claim_messages.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"

@@ -10,7 +10,6 @@
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/stored_bills.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/submitter.h"
 #include "node/runtime/tasks/staff_tasks.h"

@@ -10,7 +10,6 @@
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
 #include "node/claims/hospital/inbox/earlier_versions.h"
-#include "vault/subject_keys.h"
 
 namespace baolian::node {
 namespace {
@@ -156,13 +155,11 @@ std::string faults_message(const std::vector<BillFault>& faults) {
   return text;
 }
 
-Result<void> BillGate::index_once() {
-  const MutexLock hold(indexing_);
-  return index_earlier_invoices(services_);
-}
-
 Result<BillGate::Locked> BillGate::lock(const std::vector<fhir::Discharge>& discharges) {
-  TRY(index_once());
+  {
+    const MutexLock hold(indexing_);
+    TRY(index_earlier_invoices(services_));
+  }
   std::set<Hash> keys;
   const auto add = [&](const char* kind, const std::string& value) {
     keys.insert(lock_key(kind, value));

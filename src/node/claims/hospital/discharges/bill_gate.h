@@ -63,8 +63,6 @@ class BillGate {
                          const ReportedStays::Place& place, const StaysOfFile& file) const;
 
  private:
-  Result<void> index_once();
-
   const Services& services_;
   const ReportedStays& reported_;
   KeyLocks<Hash> locks_;

@@ -7,7 +7,6 @@
 
 #include "contracts/codes.h"
 #include "contracts/consent/consent.h"
-#include "contracts/events.h"
 #include "contracts/membership/membership.h"
 #include "contracts/parameters.h"
 #include "contracts/policies/life.h"

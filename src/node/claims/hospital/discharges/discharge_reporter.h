@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "contracts/operations.h"
 #include "core/clock.h"
 #include "formats/fhir/fhir.h"
 #include "node/claims/hospital/discharges/bill_gate.h"

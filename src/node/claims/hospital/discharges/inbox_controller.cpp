@@ -3,7 +3,6 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <chrono>
 #include <set>
 
 #include "node/claims/hospital/discharges/prepared_report.h"

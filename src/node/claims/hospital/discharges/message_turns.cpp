@@ -3,7 +3,6 @@
 #include <chrono>
 #include <utility>
 
-#include "contracts/claims/encounter_id.h"
 #include "node/claims/common/tag_scope.h"
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/discharges/prepared_report.h"

@@ -6,8 +6,6 @@
 
 namespace baolian::node {
 
-class Changes;
-
 ComparedStay compared_stay(const Services& services, const fhir::Discharge& discharge,
                            const EncounterId& stay);
 

@@ -15,7 +15,6 @@
 #include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
-#include "node/claims/hospital/discharges/bill_gate.h"
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "contracts/codes.h"
-#include "contracts/operations.h"
 #include "node/claims/hospital/counter/stated_money.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/runtime/submit/pending_outcomes.h"

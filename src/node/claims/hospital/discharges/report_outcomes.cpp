@@ -3,7 +3,6 @@
 #include "contracts/events.h"
 #include "node/claims/hospital/counter/split.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
-#include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/discharges/prepared_report.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
 
@@ -35,10 +34,10 @@ std::string holder_message(const Services& services, const ReportedStays& report
 void add_notes_on_claims(const Services& services, const EncounterId& stay,
                          const ClaimFiler::Fileable& left, DischargeOutcome& result) {
   for (const InstitutionId& insurer : left.gone) {
-    result.message += (result.message.empty() ? "" : "; ") +
-                      institution_name(services.state(), insurer) +
-                      " was removed from the network or suspended, so no claim was filed there: "
-                      "tell the person to ask that insurer";
+    add_to_message(result.message,
+                   institution_name(services.state(), insurer) +
+                       " was removed from the network or suspended, so no claim was filed there: "
+                       "tell the person to ask that insurer");
   }
   if (!left.own_policies.empty()) add_to_message(result.message, kOwnPolicyNote);
   if (result.claims.size() > 1 && has_equal_ranks(services.state(), stay)) {

@@ -1,7 +1,6 @@
 #include "node/claims/hospital/discharges/reported_stays.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "claims/relayed_numbers.h"
 #include "contracts/calendar.h"

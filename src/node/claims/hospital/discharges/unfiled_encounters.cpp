@@ -35,7 +35,7 @@ std::vector<Hash> UnfiledEncounters::hashes_of_person(const UnfiledEncounter& st
   return out;
 }
 
-void UnfiledEncounters::add(const UnfiledEncounter& stay, Changes with) {
+void UnfiledEncounters::keep(const UnfiledEncounter& stay, Changes with) {
   const Commitment list = stay.list();
   with.put(kStays, list, stay);
   for (const Hash& person : hashes_of_person(stay))
@@ -46,7 +46,7 @@ void UnfiledEncounters::add(const UnfiledEncounter& stay, Changes with) {
 }
 
 /// If a power failure undoes it, the next look at the stay does it again.
-void UnfiledEncounters::erase(const UnfiledEncounter& stay, Changes with) {
+void UnfiledEncounters::forget(const UnfiledEncounter& stay, Changes with) {
   const Commitment list = stay.list();
   with.erase(kStays, list);
   for (const Hash& person : hashes_of_person(stay)) with.erase(kStaysOfPersons, {person, list});
@@ -55,14 +55,10 @@ void UnfiledEncounters::erase(const UnfiledEncounter& stay, Changes with) {
   store_.commit_later(std::move(with));
 }
 
-void UnfiledEncounters::keep(const UnfiledEncounter& stay) { add(stay, {}); }
-
-void UnfiledEncounters::forget(const UnfiledEncounter& stay) { erase(stay, {}); }
-
 void UnfiledEncounters::put_aside(const UnfiledEncounter& stay, TimeMs lapses_at) {
   Changes changes;
   changes.put(kFiledStays, {day_of_lapse(lapses_at), stay.encounter}, stay);
-  erase(stay, std::move(changes));
+  forget(stay, std::move(changes));
 }
 
 void UnfiledEncounters::bring_back(const EncounterId& encounter, TimeMs lapses_at) {
@@ -71,7 +67,7 @@ void UnfiledEncounters::bring_back(const EncounterId& encounter, TimeMs lapses_a
   if (!stay) return;
   Changes changes;
   changes.erase(kFiledStays, key);
-  add(*stay, std::move(changes));
+  keep(*stay, std::move(changes));
 }
 
 void UnfiledEncounters::forget_lapsed(TimeMs now) const {

@@ -14,19 +14,15 @@
 #include <functional>
 #include <mutex>
 #include <optional>
-#include <string>
 #include <utility>
 #include <vector>
 
-#include "contracts/operations.h"
+#include "node/runtime/store/local_store.h"
 #include "node/runtime/store/stored_bills.h"
 #include "vault/storage_keys.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
-
-class Changes;
-class LocalStore;
 
 /// A row that cannot be read counts as missing; the store reports that as its problem.
 ///
@@ -39,8 +35,8 @@ class UnfiledEncounters {
   UnfiledEncounters(const LocalStore& store, const vault::StorageKeys& key, SubjectsOf subjects);
 
   /// The entry is durable when this returns.
-  void keep(const UnfiledEncounter& stay);
-  void forget(const UnfiledEncounter& stay);
+  void keep(const UnfiledEncounter& stay, Changes with = {});
+  void forget(const UnfiledEncounter& stay, Changes with = {});
   /// Moves an entry to the stays whose claims are all filed. bring_back() can restore it until
   /// `lapses_at`.
   void put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
@@ -71,8 +67,6 @@ class UnfiledEncounters {
  private:
   Hash hash_of(const contracts::SubjectId& subject) const;
   std::vector<Hash> hashes_of_person(const UnfiledEncounter& stay) const;
-  void add(const UnfiledEncounter& stay, Changes with);
-  void erase(const UnfiledEncounter& stay, Changes with);
 
   const LocalStore& store_;
   /// The chain does not show whose a stay without a claim is, so the keys of the index must not.

@@ -3,7 +3,6 @@
 #include "contracts/calendar.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
 #include "node/claims/hospital/inbox/inbox_store.h"
-#include "node/runtime/store/stored_bills.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {

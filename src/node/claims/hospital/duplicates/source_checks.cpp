@@ -4,7 +4,6 @@
 #include <array>
 #include <charconv>
 #include <cstdlib>
-#include <map>
 
 #include "core/normalized_text.h"
 #include "formats/fhir/dates.h"
@@ -16,10 +15,6 @@ namespace baolian::node {
 namespace {
 
 using fhir::written_text;
-
-fhir::JsonNode source_tree(const fhir::Discharge& discharge) {
-  return fhir::parse_json_start(discharge.source_bundle);
-}
 
 /// A date in the lunar calendar, or one computed from an age, can be a year off. The numbers of
 /// test persons need no true date.
@@ -130,7 +125,7 @@ std::optional<std::pair<std::string, std::string>> find_overlap(const contracts:
 
 SourceFindings check_source(const fhir::Discharge& discharge) {
   SourceFindings out;
-  const fhir::JsonNode source = source_tree(discharge);
+  const fhir::JsonNode source = fhir::parse_json_start(discharge.source_bundle);
   // The reversal of a wrong person's stay must pass.
   out.contradicts_number =
       !discharge.payload.invoices.empty() && contradicts_number(discharge, source);
@@ -141,7 +136,7 @@ SourceFindings check_source(const fhir::Discharge& discharge) {
 std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge) {
   std::map<std::string, std::uint64_t> out;
   if (discharge.void_invoices.empty()) return out;
-  const fhir::JsonNode source = source_tree(discharge);
+  const fhir::JsonNode source = fhir::parse_json_start(discharge.source_bundle);
   for (const fhir::JsonNode& entry : source.items_of("entry")) {
     const fhir::JsonNode* const resource = entry.find("resource");
     const std::string status = written_text(resource, "status");

@@ -1,7 +1,5 @@
 #include "node/claims/insurer/cases/death_task.h"
 
-#include <algorithm>
-
 #include "node/claims/common/judged_days.h"
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/payee.h"
@@ -9,7 +7,6 @@
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/store/case_answers.h"
-#include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/posted_openings.h"
 
 namespace baolian::node {

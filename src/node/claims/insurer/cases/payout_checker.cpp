@@ -2,10 +2,7 @@
 
 #include <spdlog/spdlog.h>
 
-#include <algorithm>
-
 #include "claims/claim_rows.h"
-#include "contracts/events.h"
 #include "contracts/policies/life.h"
 #include "contracts/policies/policies.h"
 #include "node/claims/common/changed_policies.h"

@@ -5,8 +5,6 @@
 
 #include "claims/claim_rows.h"
 #include "contracts/adjudication/rules.h"
-#include "contracts/calendar.h"
-#include "crypto/hash.h"
 #include "node/claims/common/judged_days.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/insurer/cases/death_task.h"
@@ -18,7 +16,6 @@
 #include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/compared_bills.h"
-#include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/tables.h"
 

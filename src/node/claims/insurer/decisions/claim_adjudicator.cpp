@@ -3,14 +3,11 @@
 #include <algorithm>
 #include <tuple>
 
-#include "claims/claim_rows.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
-#include "contracts/events.h"
 #include "contracts/operations.h"
 #include "crypto/commitment.h"
 #include "crypto/pedersen.h"
-#include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/deaths.h"
@@ -21,7 +18,6 @@
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/old_files.h"
 #include "node/runtime/store/staff_note.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
@@ -660,12 +656,9 @@ Result<void> ClaimAdjudicator::seal_escrow(Draft& draft) const {
 
 Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
                                                           const contracts::MemberState& adjuster) {
-  const auto claim = contracts::find_claim(services_.state(), id);
-  if (!claim || claim->insurer() != services_.self) {
-    return fail(Errc::not_found, "this insurer has no such claim");
-  }
-  if (claim->phase != ClaimPhase::waiting_paper && claim->phase != ClaimPhase::opened) {
-    return fail(Errc::bad_argument, "the claim is " + std::string(enum_name(claim->phase)) +
+  TRY(const contracts::ClaimState claim, claim_of_insurer(services_, id));
+  if (claim.phase != ClaimPhase::waiting_paper && claim.phase != ClaimPhase::opened) {
+    return fail(Errc::bad_argument, "the claim is " + std::string(enum_name(claim.phase)) +
                                         "; only one that is opened or waits for a paper can go to "
                                         "a person");
   }
@@ -687,7 +680,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   drafted.decision =
       contracts::decide(drafted.file.input(drafted.kept.file.standings, {}, std::nullopt));
   leave_to_person(drafted.decision);
-  hold_stay(id, *claim);
+  hold_stay(id, claim);
   fill_content(drafted);
   TRY(seal_escrow(drafted));
   return post_applied(drafted.content, {});

@@ -17,7 +17,6 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <set>
 #include <string>
 
 #include "claims/claim_rows.h"
@@ -34,10 +33,6 @@
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/scheduling/key_locks.h"
 #include "node/runtime/submit/submitter.h"
-
-namespace baolian::contracts {
-struct DecisionVoided;
-}
 
 namespace baolian::node {
 
@@ -94,6 +89,9 @@ bool is_current(const Services& services, const contracts::ClaimState& claim,
 
 /// What is kept of the claim's payout; 0 after an adjuster has closed that case.
 std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows& rows);
+
+/// Returns: Errc::not_found, also for a claim of another insurer.
+Result<contracts::ClaimState> claim_of_insurer(const Services& services, const ClaimId& id);
 
 /// An adjuster who enrolled a person may know that person, or may have been paid for it.
 Result<void> check_decider(const Services& services, const contracts::ClaimState& claim,
@@ -292,7 +290,6 @@ class ClaimAdjudicator {
   Result<bool> carry_ruling(Draft& draft, const contracts::Accumulators& sums) const;
   static void settle(Draft& draft);
   bool is_prescription_filled(const Draft& draft) const;
-  Result<PolicyId> policy_of_own_claim(const ClaimId& id) const;
   Result<std::uint16_t> post_money_back(const claims::ClaimRows& rows, std::uint64_t amount,
                                         const std::string& reference,
                                         const contracts::MemberState& adjuster,

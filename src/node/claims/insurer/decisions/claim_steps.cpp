@@ -1,6 +1,5 @@
 /// ClaimAgent: the facts that claims::next_steps() needs, and what each step does.
 #include "claims/kept_parts.h"
-#include "contracts/operations.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "node/claims/insurer/decisions/claim_agent.h"

@@ -14,7 +14,6 @@
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
 #include "node/runtime/tables/correction_tables.h"
 

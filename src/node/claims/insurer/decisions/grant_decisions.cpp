@@ -1,7 +1,6 @@
 /// ClaimAdjudicator: what the engine needs of the policy year, and the decisions that follow when
 /// the year changes (docs/spec/payouts.md).
 #include <algorithm>
-#include <tuple>
 
 #include "contracts/calendar.h"
 #include "contracts/codes.h"

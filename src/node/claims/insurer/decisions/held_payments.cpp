@@ -9,7 +9,6 @@
 #include "node/claims/insurer/payments/stored_orders.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
-#include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "claims/claim_rows.h"
 #include "claims/decision_sums.h"
 #include "contracts/consent/consent.h"
 #include "contracts/policies/operations.h"

@@ -9,7 +9,6 @@
 #include <functional>
 #include <optional>
 #include <string>
-#include <utility>
 
 #include "node/claims/common/claim_messages.h"
 #include "node/claims/years/recompute.h"

@@ -257,10 +257,7 @@ Result<Proposal> ClaimAdjudicator::with_doubts(Proposal proposal, const CaseFile
 Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
                                            const contracts::MemberState& adjuster, Height look) {
   using contracts::ReviewDecision;
-  const auto found = contracts::find_claim(services_.state(), id);
-  if (!found || found->insurer() != services_.self) {
-    return fail(Errc::not_found, "this insurer has no such claim");
-  }
+  TRY(claim_of_insurer(services_, id));
   CaseLook out;
   TRY(out.file, open_case(services_, contents_, id, &adjuster, look));
   const contracts::ClaimState& claim = out.file.claim;
@@ -301,22 +298,19 @@ Result<void> ClaimAdjudicator::add_choice(Draft& draft, const contracts::Accumul
 Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::Ruling& ruling,
                                            const contracts::MemberState& adjuster, Height look,
                                            const std::vector<std::string>& diagnoses) {
-  const auto claim = contracts::find_claim(services_.state(), id);
-  if (!claim || claim->insurer() != services_.self) {
-    return fail(Errc::not_found, "this insurer has no such claim");
-  }
-  if (claim->phase != ClaimPhase::in_review) {
+  TRY(const contracts::ClaimState claim, claim_of_insurer(services_, id));
+  if (claim.phase != ClaimPhase::in_review) {
     return fail(Errc::bad_argument,
                 "the claim is not in review. If it waits for a document that you do not need, take "
                 "it over with 'baolian claim to-person'");
   }
-  TRY(check_decider(services_, *claim, adjuster.member.signing_key));
-  if (ruling.verdict == contracts::ReviewDecision::ask_paper) TRY(check_may_ask_paper(*claim));
+  TRY(check_decider(services_, claim, adjuster.member.signing_key));
+  if (ruling.verdict == contracts::ReviewDecision::ask_paper) TRY(check_may_ask_paper(claim));
   if (ruling.verdict == contracts::ReviewDecision::accept) {
-    TRY(check_undecided(services_, id, *claim));
+    TRY(check_undecided(services_, id, claim));
   }
   if (ruling.verdict != contracts::ReviewDecision::ask_paper) TRY(check_turn(services_, id));
-  TRY(const LockedPolicy locked, lock_policy(claim->policy));
+  TRY(const LockedPolicy locked, lock_policy(claim.policy));
   TRY(Draft drafted, draft(id, ruling, &adjuster, look, diagnoses));
   const contracts::Ruling ruled = drafted.kept.file.ruling.value_or(ruling);
   if (contracts::find_claim(services_.state(), id)->phase != ClaimPhase::in_review) {

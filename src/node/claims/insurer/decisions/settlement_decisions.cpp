@@ -7,7 +7,6 @@
 #include "claims/stay_money.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
-#include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "core/normalized_text.h"
 #include "node/claims/common/deaths.h"
@@ -438,9 +437,9 @@ void ClaimAdjudicator::settle(Draft& draft) {
       payee_of_decision(draft.file, draft.decision, draft.is_at_counter, draft.is_hospital_silent);
 }
 
-Result<PolicyId> ClaimAdjudicator::policy_of_own_claim(const ClaimId& id) const {
-  const auto claim = contracts::find_claim(services_.state(), id);
-  if (claim && claim->insurer() == services_.self) return claim->policy;
+Result<contracts::ClaimState> claim_of_insurer(const Services& services, const ClaimId& id) {
+  auto claim = contracts::find_claim(services.state(), id);
+  if (claim && claim->insurer() == services.self) return *std::move(claim);
   return fail(Errc::not_found, "this insurer has no such claim");
 }
 

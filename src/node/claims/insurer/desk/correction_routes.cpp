@@ -1,6 +1,5 @@
 /// What the claims desk does after a correction: compare the versions of the bill, and book money
 /// that the person returned.
-#include "contracts/claims/amounts.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/desk/bill_changes.h"
 #include "node/claims/insurer/desk/claims_api.h"
@@ -62,26 +61,23 @@ Result<v1::ComparedVersions> compare_versions(const ApiCall& call,
                                               const v1::CompareVersions::In& in) {
   const Services& services = call.services;
   const ClaimId& id = in.claim;
-  const auto claim = contracts::find_claim(services.state(), id);
-  if (!claim || claim->insurer() != services.self) {
-    return fail(Errc::not_found, "this insurer has no such claim");
-  }
-  const RecordId& bill = claim->payload.record;
-  TRY(services.access.check_not_destroyed(claim->payload));
-  TRY(const std::uint32_t to, held_version(call, bill, in.to, claim->payload.version));
+  TRY(const contracts::ClaimState claim, claim_of_insurer(services, id));
+  const RecordId& bill = claim.payload.record;
+  TRY(services.access.check_not_destroyed(claim.payload));
+  TRY(const std::uint32_t to, held_version(call, bill, in.to, claim.payload.version));
   TRY(const std::uint32_t from, held_version(call, bill, in.from, to - 1));
   const std::vector<contracts::RecordRef> versions = {{bill, from}, {bill, to}};
   TRY(const auto plain, services.access.open_claim(id, versions, &call.member));
   TRY(const contracts::ClaimPayload before, contracts::decode_bill(plain[0].view()));
   TRY(const contracts::ClaimPayload after, contracts::decode_bill(plain[1].view()));
   return v1::ComparedVersions{.claim = id,
-                              .newest = claim->payload.version,
+                              .newest = claim.payload.version,
                               .from = from,
                               .to = to,
                               .currency = services.genesis.currency,
                               .changes = desk::bill_changes(before, after),
-                              .payout_before_fen = payout_on(services, id, *claim, 1, from),
-                              .payout_after_fen = payout_on(services, id, *claim, to, to)};
+                              .payout_before_fen = payout_on(services, id, claim, 1, from),
+                              .payout_after_fen = payout_on(services, id, claim, to, to)};
 }
 
 /// `book` posts a decision with another kept part and returns its number.

@@ -5,7 +5,6 @@
 #include "claims/uncompared_diagnosis.h"
 #include "contracts/adjudication/comparable_code.h"
 #include "contracts/calendar.h"
-#include "contracts/claims/claims.h"
 #include "contracts/parameters.h"
 #include "ledger/field_limits.h"
 #include "node/claims/common/claim_questions.h"

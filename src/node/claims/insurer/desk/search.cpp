@@ -4,7 +4,6 @@
 #include <map>
 #include <set>
 
-#include "contracts/claims/claims.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/state_keys.h"
 #include "core/normalized_text.h"

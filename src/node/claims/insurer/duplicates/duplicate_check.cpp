@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
-#include <set>
 
-#include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "contracts/state_keys.h"
 #include "node/persons/pseudonyms/pseudonyms.h"

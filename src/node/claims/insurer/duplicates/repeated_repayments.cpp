@@ -1,7 +1,5 @@
 #include "node/claims/insurer/duplicates/repeated_repayments.h"
 
-#include <set>
-
 #include "node/claims/common/reference_numbers.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/letter.h"

@@ -30,8 +30,6 @@
 
 namespace baolian::node {
 
-class LocalStore;
-
 /// Why an order is not sent.
 enum class Hold : std::uint8_t {
   none,

@@ -25,8 +25,6 @@
 
 namespace baolian::node {
 
-class LocalStore;
-
 /// Returns: Errc::bad_argument if payee or currency is empty, too long or not UTF-8, or if the
 /// amount is zero. The text names the field but not its value.
 Result<void> check_instruction(const PaymentInstruction& instruction);

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <map>
 
-#include "contracts/claims/claims.h"
 #include "core/normalized_text.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/decisions/held_payments.h"
@@ -39,8 +38,8 @@ Result<claims::ClaimRows> decided_claim(const Services& services, const ClaimId&
 Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
                                                         const Repayment& repayment,
                                                         const contracts::MemberState& adjuster) {
-  TRY(const PolicyId policy, policy_of_own_claim(id));
-  TRY(const LockedPolicy locked, lock_policy(policy));
+  TRY(const contracts::ClaimState own, claim_of_insurer(services_, id));
+  TRY(const LockedPolicy locked, lock_policy(own.policy));
   const std::uint64_t amount = repayment.amount;
   const std::string& reference = repayment.reference;
   const auto known = claims::read_claim(services_.state(), services_.epoch(), id);
@@ -50,7 +49,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
     const std::uint64_t left = booking.facts.returned - cancelled.amount;
     if (left == amount) return std::max(number, cancelled.last);
     if (booking.facts.returned == amount) {
-      if (left == 0) TRY(reserve_repayment(services_, policy, {amount, reference}));
+      if (left == 0) TRY(reserve_repayment(services_, own.policy, {amount, reference}));
       // This may be a late copy of the wrong request, which can be confirmed too.
       return fail(Errc::request_conflict,
                   "this booking was cancelled. If it was right after all, book the cancelled "
@@ -64,7 +63,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
                     std::to_string(number));
   }
   // Before the amount: the advice about an excess is wrong for a transfer that is booked already.
-  TRY(const auto reserved, reserve_repayment(services_, policy, repayment));
+  TRY(const auto reserved, reserve_repayment(services_, own.policy, repayment));
   TRY(const std::uint64_t kept, overpayment_now(*known));
   if (amount == 0 || amount > kept) {
     return fail(
@@ -88,8 +87,8 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
 Result<std::uint16_t> ClaimAdjudicator::cancel_money_back(const ClaimId& id, std::uint16_t number,
                                                           std::uint64_t right_amount,
                                                           const contracts::MemberState& adjuster) {
-  TRY(const PolicyId policy, policy_of_own_claim(id));
-  TRY(const LockedPolicy locked, lock_policy(policy));
+  TRY(const contracts::ClaimState own, claim_of_insurer(services_, id));
+  TRY(const LockedPolicy locked, lock_policy(own.policy));
   TRY(const claims::ClaimRows rows, decided_claim(services_, id));
   // A decision that does not open may be the cancellation.
   for (const claims::DecisionRow& one : rows.decisions) {
@@ -120,8 +119,8 @@ Result<std::uint16_t> ClaimAdjudicator::cancel_money_back(const ClaimId& id, std
 /// books what this one took off.
 Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, PaymentOutbox& payments,
                                                       const contracts::MemberState& adjuster) {
-  TRY(const PolicyId policy, policy_of_own_claim(id));
-  TRY(const LockedPolicy locked, lock_policy(policy));
+  TRY(const contracts::ClaimState own, claim_of_insurer(services_, id));
+  TRY(const LockedPolicy locked, lock_policy(own.policy));
   TRY(const claims::ClaimRows rows, decided_claim(services_, id));
   std::uint64_t booked = 0;
   std::uint16_t last = 0;
