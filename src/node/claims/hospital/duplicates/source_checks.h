@@ -17,8 +17,8 @@ SourceFindings check_source(const fhir::Discharge& discharge);
 /// The totals above zero that the file's cancelled Claims state, by invoice number.
 std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge);
 
-/// The latest `meta.lastUpdated` of the file's Claims and Invoices; zero if it has none up to
-/// its arrival. The times of the Bundle date the envelope, so they count only with `trust_bill_times`.
+/// The latest `meta.lastUpdated` of the file's Claims and Invoices; zero if it has none up to its
+/// arrival. The times of the Bundle date the envelope, so they count only with `trust_bill_times`.
 TimeMs update_time(const Services& services, std::string_view bundle, TimeMs arrived);
 
 }  // namespace baolian::node

@@ -7,7 +7,7 @@
 
 namespace baolian::node {
 
-/// BillStatement::sender. Each system has its own clock. All clerks send files of the billing system.
+/// BillStatement::sender. Each system has its own clock; all clerks have the billing system's.
 MemberId clock_of_sender(const Services& services, const MemberId& sender);
 
 /// Sets `inbox.reported`. A reported version that the inbox lacks counts as accepted. Returns: the
