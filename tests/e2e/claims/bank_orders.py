@@ -208,7 +208,7 @@ def never_answered(claim, booked):
     task = claim.task("payment_failing")
     check("may have been paid" in facts(task)["reason"] and claim.order()["may_be_paid"], f"no answer is a task too: {task}")
     stop = claim.outcome("--reference", booked.order()["reference"].lower(), fine=(1, 2, 3))
-    check(stop["code"] == "confirmation_needed" and booked.id[:12] in str(stop["task"]), f"the reference of another claim: {stop}")
+    check("confirmation_needed" in stop["message"] and booked.id[:12] in str(stop["task"]), f"the reference of another claim: {stop}")
     check(claim.entries() == [], "nothing is booked unasked")
     accept = ("--reference", booked.order()["reference"].lower(), "--accept", stop["task"]["fingerprint"])
     wait_for("the outcome, between two attempts", 30, lambda: claim.outcome(*accept, fine=(0, 1, 2, 3)).get("reference"))

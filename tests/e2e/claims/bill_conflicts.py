@@ -136,7 +136,7 @@ def end_marks(net):
     close(net)
     expect(net, "CUT4")
     send_file(net, b"".join(lines(stay(person := new_person(), "CUT3", {"881004": 70}))))
-    check(net.cli(CLERK, "record", "erase", "--person", person, "--form", "E-1")["drafts"] == 1, "an erasure finds the waiting export")
+    check(net.cli(CLERK, "record", "erase", "--person", person, "--form", "E-1")["deleted_drafts"] == 1, "an erasure finds the waiting export")
     task, = net.cli(CLERK, "task", "list", "--kind", "unreadable")["tasks"]
     check("CUT3" not in str(net.cli(CLERK, "inbox", "list")) and listed(net) != ["end_mark_missing"], "nothing of it is left to report")
     net.cli(CLERK, "task", "answer", task["id"], "--accept", net.cli(CLERK, "task", "show", task["id"])["fingerprint"])

@@ -152,7 +152,7 @@ def old_file(net):
     check(net.post(CLERK, reverse, {})[1]["code"] == "request_conflict", "without a number, a reversal means the first bill")
     ask(net, reverse, {"bill_version": 2})
     is_stopped(net, second, "earlier_version")
-    is_stopped(net, stay(person, "A", {"0101": 800}, **today), "earlier_version")
+    is_stopped(net, stay(person, "A", {"0101": 800}, **today), "order_unknown")  # the clerk has not seen this issue
     back = "discharge", file, "--bill-version", 3
     stopped, = net.cli(CLERK, *back, fine=(3,))["discharges"]
     check(codes(stopped) == ["order_unknown"] and totals(net, "A") == [0], f"going back is a contradiction: {stopped}")

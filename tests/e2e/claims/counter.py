@@ -439,6 +439,7 @@ def two_numbers_for_one(net, full):
     check(fault_codes(net, file) == ["second_stay"], "nor if its invoice replaces that one")
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person", "this bill replaces")
     shows(json.dumps(net.cli(CLERK, "discharge", file, fine=(3,))), "stay 00888 of this person", "this bill replaces")
+    net.cli(CLERK, "stay", "rejected", "--close", "888")  # or the clerk must choose between its two invoices
     file = numbered(net, person, "888", "142", 700)
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person overlaps")
     shows(json.dumps(net.cli(CLERK, "discharge", file, ACCEPT)), "stay 00888 of this person overlaps")

@@ -274,6 +274,8 @@ def restored_hospital(net):
     waiting.leave("--paid", "19200.00")
     net.resume("hospital-a")
     debtor.expect(receipt_missing=False, due_now_fen=0)
+    refunded.expect(bill_version=3, receipt_missing=True, due_now_fen=0)  # the refund may have been paid since the backup
+    refunded.leave("--paid", "30000.00")
     refunded.expect(bill_version=3, paid_fen=3_000_000, due_now_fen=-200_000)  # the refund of a lost correction is still owed
     undecided.expect(to_hospital_fen=0, by_bank_fen=1_080_000)
     waiting.report(10000)

@@ -466,7 +466,7 @@ def right_person_after_reversal(scene: Scene) -> None:
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "reverse", wrong.number, "--wait-ms", "30000").stdout
     check(f"counter leave {wrong.stay[:12]}" in screen, f"the next command names this stay: {screen}")
     right.number = wrong.number
-    check("earlier version" in refusal(right, right.bundle(BILL)), "the reversal has cancelled this invoice")
+    check("which is the newest" in refusal(right, right.bundle(BILL)), "the reversal has cancelled an invoice with this number")
     answer, = scene.city.confirm(CLERK, "/v1/discharges?bill_version=2", right.bundle(BILL))["discharges"]
     check(answer["outcome"] != "rejected", f"the clerk names the reversal: {answer}")
     expect(wrong.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[BY_TOWN])

@@ -83,6 +83,8 @@ TEST_CASE("only further calls order two files of national calls", "[node][inbox]
   reversal.named = {first.version};
   other.calls = again.calls;
   CHECK(newest_among({first, reversal, other}) == 2);
+  other.calls = {"2304 1", "4101 1"};
+  CHECK(newest_among({first, reversal, other}) == -1);
   CHECK(newest_among({stating("A"), cancelled}) == -1);
   cancelled.calls = {"2305 1"};
   CHECK(newest_among({first, cancelled}) == -1);
@@ -109,6 +111,8 @@ TEST_CASE("a time passes over no invoice that nobody has cancelled", "[node][inb
     CHECK(newest_among({old, sent_at(stating("B", "A"), 1, 5), cancellation}) == 1);
   }
   CHECK(newest_among({old, next, sent_at(stating("", "B"), 1, 6)}) == -1);
+  const BillStatement again = sent_at(stating("A", "", "again"), 1, 3);
+  CHECK(newest_among({old, sent_at(stating("", "A"), 1, 2), again, next}) == -1);
   CHECK(newest_among({sent_at(stating("AB"), 1, 1), sent_at(stating("", "B"), 1, 6)}) == -1);
   CHECK(newest_among(
             {old, next, sent_at(stating("", "A"), 1, 6), sent_at(stating("", "B"), 1, 7)}) > 1);
@@ -119,6 +123,9 @@ TEST_CASE("a bill that first comes after a larger one may leave an invoice out",
   part.first_seen = TimeMs{9};
   CHECK(newest_among({whole, part}) == -1);
   CHECK(newest_among({whole, part, stating("A", "B")}) == 1);
+  BillStatement changed = sent_at(stating("A", "", "other"), 1, 1);
+  changed.first_seen = part.first_seen;
+  CHECK(newest_among({whole, changed}) == -1);
   part.is_interim = true;
   CHECK(newest_among({whole, part}) == 0);
 }

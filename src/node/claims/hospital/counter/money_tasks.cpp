@@ -52,9 +52,10 @@ bool has_uncollected_payout(const Services& services, const EncounterId& stay) {
   return account && account->has_uncollected_payout();
 }
 
-/// As the journal of the backup has it.
-Result<std::vector<TaskFact>> money_due_before(const Services& services, const Restore& restore) {
-  std::vector<TaskFact> out;
+/// Of the stays before the restore, as the journal of the backup has it.
+Result<std::map<EncounterId, TaskFact>> money_due_before(const Services& services,
+                                                         const Restore& restore) {
+  std::map<EncounterId, TaskFact> out;
   if (services.config.region_office) return out;
   TRY(const auto stays, services.store.keys(kCounterStays, std::nullopt, LocalStore::kAllRows));
   for (const EncounterId& stay : stays) {
@@ -65,14 +66,22 @@ Result<std::vector<TaskFact>> money_due_before(const Services& services, const R
     TRY(const auto task, find_export(services, stay));
     const std::int64_t due =
         task && task->split ? task->split->due_now_fen : journal.account(*money).due_now();
-    if (due == 0) continue;
     const std::string number = stay_number(services, stay, reported->record_list);
-    out.push_back({.name = "money_due", .text = number.empty() ? stay.hex() : number, .fen = due});
+    if (due != 0)
+      out[stay] = {.name = "money_due", .text = number.empty() ? stay.hex() : number, .fen = due};
   }
   return out;
 }
 
-/// A total from the backup does not count for a stay that has changed since. An office has no cash
+Result<std::vector<TaskFact>> money_to_recover(const Services& services, const Restore& restore) {
+  TRY(const auto due, money_due_before(services, restore));
+  std::vector<TaskFact> out;
+  out.reserve(due.size());
+  for (const auto& one : due) out.push_back(one.second);
+  return out;
+}
+
+/// A total from the backup does not count for a stay that has changed since, or had money due. An office has no cash
 /// book to enter: its hospitals send their totals again when they see the question.
 Result<Changes> reopen_after_restore(const Services& services, const Restore& restore) {
   Changes out;
@@ -80,9 +89,13 @@ Result<Changes> reopen_after_restore(const Services& services, const Restore& re
   for (const EncounterId& stay : stays) out.put(kCounterStays, stay, Mark());
   TRY(const auto relayed, services.store.keys(kOfficeStays, std::nullopt, LocalStore::kAllRows));
   stays.insert(stays.end(), relayed.begin(), relayed.end());
+  TRY(const auto due, money_due_before(services, restore));
+  for (const auto& one : due) stays.push_back(one.first);
   for (const EncounterId& stay : stays) {
     TRY(StayJournal journal, read_stay_journal(services, stay));
-    if (journal.entries.empty() || !restore.is_after(journal.entries.back().at)) continue;
+    if (journal.entries.empty() ? !due.contains(stay)
+                                : !restore.is_after(journal.entries.back().at))
+      continue;
     journal.visit.question = ReceiptQuestion::not_booked;
     out.put(kCounterVisits, stay, journal.visit);
   }
@@ -194,7 +207,7 @@ void MoneyTasks::on_event(const ledger::Event& event) const {
 }
 
 RecoveryPart MoneyTasks::recovery_part() const {
-  return {.facts = std::bind_front(money_due_before, std::cref(services_)),
+  return {.facts = std::bind_front(money_to_recover, std::cref(services_)),
           .on_accept = std::bind_front(reopen_after_restore, std::cref(services_)),
           .wake = [this] { sweeper_.wake(); }};
 }

@@ -113,6 +113,7 @@ Result<void> DischargeReporter::store_message(const Source& source,
   inbound.is_stored = true;
   Changes changes;
   put_message(source.id, inbound.message, source.request.file, changes);
+  TRY(link_unread_stays(services_, source.id, inbound.message, changes));
   if (read && inbound.message.awaits_end_mark())
     index_waiting_export(services_, source.id, read->discharges, changes);
   services_.store.commit(std::move(changes));
@@ -330,6 +331,7 @@ Result<DischargeReport> DischargeReporter::handle(Source source) {
     Changes changes;
     changes.erase(kInboxMessages, source.id);
     changes.erase(kInboxFiles, source.id);
+    unlink_unread_stays(services_, source.id, message, changes);
     changes.erase(kInboxArrivals, arrival_key(source.id, message));
     services_.store.commit(std::move(changes));
     return out;

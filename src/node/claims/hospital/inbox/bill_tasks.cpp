@@ -197,7 +197,7 @@ Result<std::vector<Hash>> checked_stays(const LocalStore& store, std::optional<H
   return out;
 }
 
-/// Whether the stay could not be read, and has got no version since that is at least as new.
+/// Whether the stay could not be read, and has got no version since that states the same time.
 Result<bool> is_still_unread(const Services& services, const MessageStay& own,
                              const InboxMessage& message) {
   if (own.error.empty() || own.number.empty() || own.cancels) return !own.error.empty();
@@ -205,7 +205,7 @@ Result<bool> is_still_unread(const Services& services, const MessageStay& own,
   for (const Hash& stay : stays) {
     TRY(const StayInbox inbox, stay_inbox(services, stay_of_subject(stay)));
     const auto repairs = [&](const InboxEntry& one) {
-      return one.says.bill == inbox.reported && one.says.updated >= message.updated;
+      return one.says.bill == inbox.reported && one.says.updated == message.updated;
     };
     if (inbox.reported_at > message.arrived && std::ranges::any_of(inbox.entries, repairs))
       return false;
@@ -236,9 +236,14 @@ MaybeTask find_unreadable(const Services& services, const Hash& id) {
   return is_open ? std::optional(std::move(task)) : std::nullopt;
 }
 
+bool is_outside(const MessageStay& one, const InboxMessage& message) {
+  return !message.is_done && one.stay.is_zero() && one.code.empty();
+}
+
 /// The messages with a bill of this reported stay that is not in its StayInbox: it cannot be read,
-/// or it waits for an end mark.
-Result<std::vector<Hash>> unreadable_about(const Services& services, const EncounterId& stay) {
+/// or it waits for an end mark. `or_turn`: or for its turn.
+Result<std::vector<Hash>> unreadable_about(const Services& services, const EncounterId& stay,
+                                           bool or_turn = false) {
   std::vector<Hash> out;
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported) return out;
@@ -251,8 +256,10 @@ Result<std::vector<Hash>> unreadable_about(const Services& services, const Encou
       if (!same_normalized(one.number, number)) continue;
       TRY(const bool is_unread, is_still_unread(services, one, *message));
       TRY(const auto hashes, services.store.get(kBills, reported->record_list));
-      const bool waits = message->awaits_end_mark() && (!hashes || hashes->bill != one.bill);
-      if ((is_unread || waits) && std::ranges::count(out, id) == 0) out.push_back(id);
+      const bool waits =
+          is_outside(one, *message) && (!hashes || hashes->bill != one.bill) &&
+          (or_turn ? message->options.route != BillRoute::draft : message->awaits_end_mark());
+      if (((is_unread && !or_turn) || waits) && std::ranges::count(out, id) == 0) out.push_back(id);
     }
   }
   return out;
@@ -462,8 +469,10 @@ Result<bool> has_message_task(const Services& services, const Hash& id) {
 }
 
 Result<bool> has_newer_bill(const Services& services, const EncounterId& stay) {
+  TRY(const auto outside, unreadable_about(services, stay, /*or_turn=*/true));
   const auto reported = contracts::find_encounter(services.state(), stay);
-  if (!reported || !services.store.has(kOpenInboxes, stay)) return false;
+  if (!outside.empty() || !reported || !services.store.has(kOpenInboxes, stay))
+    return !outside.empty();
   // Not StayInbox::reported, which follows the chain a moment later.
   TRY(const auto hashes, services.store.get(kBills, reported->record_list));
   TRY(const StayInbox inbox, stay_inbox(services, stay));
@@ -525,14 +534,14 @@ void list_other_facts(const Services& services, const EncounterId& stay,
 
 Result<void> link_unread_stays(const Services& services, const Hash& id,
                                const InboxMessage& message, Changes& changes) {
+  std::set<BillConflictKey> linked;  // two stays of a file can have one number
   for (const MessageStay& one : message.stays) {
-    if ((one.error.empty() && !message.lacks_end_mark) || one.number.empty()) continue;
+    if (one.number.empty()) continue;
     const BillConflictKey key{unread_number_key(services, one.number), Salt::from(id.view())};
-    if (one.error.empty() && !message.awaits_end_mark()) {
-      changes.erase(kBillConflicts, key);
-      continue;
-    }
-    changes.put(kBillConflicts, key, {.code = kUnreadableCode});
+    if (!one.error.empty() || is_outside(one, message)) linked.insert(key);
+    linked.contains(key) ? changes.put(kBillConflicts, key, {.code = kUnreadableCode})
+                         : changes.erase(kBillConflicts, key);
+    if (one.error.empty() && !message.awaits_end_mark()) continue;
     TRY(const auto stays, stays_with_number(services, one.number));
     for (const Hash& subject : stays) {
       const auto reported = contracts::find_encounter(services.state(), stay_of_subject(subject));
@@ -546,7 +555,6 @@ Result<void> link_unread_stays(const Services& services, const Hash& id,
 void unlink_unread_stays(const Services& services, const Hash& id, const InboxMessage& message,
                          Changes& changes) {
   for (const MessageStay& one : message.stays) {
-    if (one.error.empty() && !message.lacks_end_mark) continue;
     changes.erase(kBillConflicts, {unread_number_key(services, one.number), Salt::from(id.view())});
   }
 }

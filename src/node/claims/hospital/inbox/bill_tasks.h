@@ -45,7 +45,7 @@ Result<StayDoubts> doubts_of_stay(const Services& services, const EncounterId& s
 /// Does nothing except at the stay's hospital.
 void list_other_facts(const Services& services, const EncounterId& stay,
                       const Commitment& decision);
-/// Lets the task of an unreadable message hold the stays with its numbers.
+/// Lets a message hold the stays with its numbers, while they are unread or wait for their turn.
 Result<void> link_unread_stays(const Services& services, const Hash& id,
                                const InboxMessage& message, Changes& changes);
 void unlink_unread_stays(const Services& services, const Hash& id, const InboxMessage& message,

@@ -11,6 +11,7 @@ constexpr std::uint64_t kLastInterimDayMs = 24 * 3'600'000ULL;
 
 /// What all statements of a stay say together.
 struct StatedTogether {
+  const std::vector<const BillStatement*>& statements;
   std::set<Hash> lapsed;
   std::set<std::string> cancelled;
   std::map<Hash, TimeMs> first_seen;
@@ -18,7 +19,7 @@ struct StatedTogether {
   std::map<std::pair<Hash, MemberId>, TimeMs> updated;
   std::map<std::pair<Hash, MemberId>, TimeMs> lapsed_time;
 
-  explicit StatedTogether(const std::vector<const BillStatement*>& statements) {
+  explicit StatedTogether(const std::vector<const BillStatement*>& all) : statements(all) {
     for (const BillStatement* one : statements) {
       const std::pair key(one->version, one->sender);
       updated[key] = std::max(updated[key], one->updated);
@@ -41,33 +42,44 @@ bool has_unchanged(const BillStatement& x, const StatedInvoice& invoice) {
          });
 }
 
+/// With another total, it cancels another issue of that number.
+bool cancels_issue(const BillStatement& x, const StatedInvoice& one) {
+  const auto issue = std::ranges::find(x.cancelled_issues, one.number, &StatedInvoice::number);
+  return x.cancels(one.number) && (issue == x.cancelled_issues.end() || issue->total == one.total);
+}
+
+/// Whether a version cancels this invoice of `y`, and is not known to be older than `y`.
+bool is_ended(const StatedInvoice& one, const BillStatement& y, const StatedTogether& all) {
+  return std::ranges::any_of(all.statements, [&](const BillStatement* end) {
+    const bool is_older = end->updated != TimeMs{} && end->updated < y.updated;
+    return !all.lapsed.contains(end->version) && !is_older &&
+           (cancels_issue(*end, one) ||
+            (end->cancels(one.number) && std::ranges::count(end->named, y.version) > 0));
+  });
+}
+
 bool replaces_invoice(const BillStatement& x, const BillStatement& y) {
-  // With another total, it cancels another issue of that number.
-  const auto is_cancelled = [&](const StatedInvoice& one) {
-    const auto issue = std::ranges::find(x.cancelled_issues, one.number, &StatedInvoice::number);
-    return x.cancels(one.number) &&
-           (issue == x.cancelled_issues.end() || issue->total == one.total);
-  };
+  const auto is_cancelled = [&](const StatedInvoice& one) { return cancels_issue(x, one); };
   return std::ranges::any_of(y.invoices, is_cancelled) &&
          std::ranges::all_of(y.invoices, [&](const StatedInvoice& one) {
            return is_cancelled(one) || has_unchanged(x, one);
          });
 }
 
-bool keeps_invoices(const BillStatement& x, const BillStatement& y) {
-  const auto is_kept = [&](const StatedInvoice& one) { return has_unchanged(x, one); };
-  return !y.invoices.empty() && std::ranges::all_of(y.invoices, is_kept);
-}
-
 /// A final bill that first comes after one with further invoices may be a late file, or a
 /// correction that leaves them out.
 bool may_drop_invoices(const BillStatement& y, const BillStatement& x, const StatedTogether& all) {
-  return !y.is_interim && x.invoices.size() > y.invoices.size() && keeps_invoices(x, y) &&
+  const auto is_in_x = [&](const StatedInvoice& one) { return x.has_invoice(one.number); };
+  return !y.is_interim && !y.invoices.empty() && x.invoices.size() > y.invoices.size() &&
+         std::ranges::all_of(y.invoices, is_in_x) &&
          all.first_seen.at(y.version) > all.first_seen.at(x.version);
 }
 
 bool goes_further(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
-  if (!keeps_invoices(x, y) || may_drop_invoices(y, x, all)) return false;
+  const auto is_kept = [&](const StatedInvoice& one) { return has_unchanged(x, one); };
+  if (y.invoices.empty() || !std::ranges::all_of(y.invoices, is_kept) ||
+      may_drop_invoices(y, x, all))
+    return false;
   if (y.is_interim && x.discharged + (x.is_interim ? 0 : kLastInterimDayMs) > y.discharged)
     return true;
   return std::ranges::any_of(x.invoices, [&](const StatedInvoice& one) {
@@ -100,7 +112,7 @@ bool follows_by_content(const BillStatement& x, const BillStatement& y, const St
 /// contradicts a version that replaces `x`, which makes a circle.
 bool follows_by_time(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
   const auto is_passed_over = [&](const StatedInvoice& one) {
-    return !x.has_invoice(one.number) && !all.cancelled.contains(one.number);
+    return !x.has_invoice(one.number) && !is_ended(one, y, all);
   };
   if (x.sender != y.sender || x.sender.is_zero() || may_drop_invoices(y, x, all) ||
       (std::ranges::any_of(y.invoices, is_passed_over) && !replaces_invoice(y, x))) {
@@ -118,6 +130,19 @@ bool follows_version(const BillStatement& x, const BillStatement& y, const State
          follows_by_time(x, y, all);
 }
 
+/// A bill `x` that follows `y` with new invoices also follows the cancellation of `y`. A list of
+/// settlements can give an invoice another number, so calls need a further 2305.
+bool follows_cancellation(const BillStatement& x, const BillStatement& y, const BillStatement& end,
+                          const StatedTogether& all) {
+  const auto is_2305 = [](const std::string& call) { return call.starts_with("2305"); };
+  const auto is_of_end = [&](const StatedInvoice& one) { return end.cancels(one.number); };
+  const auto is_void = [&](const StatedInvoice& one) { return all.cancelled.contains(one.number); };
+  return has_new_invoices(x, end) && !end.is_accepted &&
+         std::ranges::any_of(y.invoices, is_of_end) && std::ranges::none_of(x.invoices, is_void) &&
+         (x.calls.empty() ||
+          std::ranges::count_if(x.calls, is_2305) > std::ranges::count_if(y.calls, is_2305));
+}
+
 /// By version, all that it follows, directly or not.
 std::map<Hash, std::set<Hash>> followed_versions(
     const std::vector<const BillStatement*>& statements) {
@@ -128,15 +153,8 @@ std::map<Hash, std::set<Hash>> followed_versions(
     for (const BillStatement* y : statements) {
       if (x->version == y->version || !follows_version(*x, *y, all)) continue;
       followed.insert(y->version);
-      // A bill that follows an invoice also follows its cancellation.
       for (const BillStatement* end : statements) {
-        const auto is_ended = [&](const StatedInvoice& one) { return end->cancels(one.number); };
-        if (has_new_invoices(*x, *end) && std::ranges::any_of(y->invoices, is_ended) &&
-            std::ranges::none_of(x->invoices,
-                                 [&](auto& one) { return all.cancelled.contains(one.number); }) &&
-            !end->is_accepted && std::ranges::count(end->named, x->version) == 0) {
-          followed.insert(end->version);
-        }
+        if (follows_cancellation(*x, *y, *end, all)) followed.insert(end->version);
       }
     }
   }
