@@ -16,6 +16,7 @@
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/code_uses.h"
+#include "node/persons/attestation/shown_persons.h"
 #include "node/persons/consents/api_attestation.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/consents/write_request.h"

@@ -81,8 +81,8 @@ Result<std::vector<TaskFact>> money_to_recover(const Services& services, const R
   return out;
 }
 
-/// A total from the backup does not count for a stay that has changed since, or had money due. An office has no cash
-/// book to enter: its hospitals send their totals again when they see the question.
+/// A total from the backup does not count for a stay that has changed since, or had money due. An
+/// office has no cash book to enter: its hospitals answer the question with their totals.
 Result<Changes> reopen_after_restore(const Services& services, const Restore& restore) {
   Changes out;
   TRY(auto stays, stays_reported_since(services, restore.backup_at));
