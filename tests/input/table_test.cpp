@@ -152,8 +152,10 @@ TEST_CASE("lists: an unknown column with content is shown, and needs an answer")
   const std::string list = "姓名,身份证号,回访\n甲,#1,是\n乙,#2,否";
   for (const ListPurpose purpose : kAskingPurposes) {
     expect(read_list(purpose, list), "1 2?", "unknown C 回访: 是|否");
-    expect(read_list(purpose, list, {.columns = "ignore=C"}), "1 2", "unread C 回访");
-    expect(read_list(purpose, list, {.rows = "C=是"}), "1", "line 3 (by column C)");
+    const bool asks = purpose == consents || purpose == deaths;
+    expect(read_list(purpose, list, {.columns = "ignore=C"}), asks ? "1 2?" : "1 2", "回访: 是|否");
+    expect(read_list(purpose, list, {.rows = "C=是"}), purpose == deaths ? "1?" : "1",
+           "line 3 (by column C)");
     expect(read_list(purpose, "姓名,身份证号,回访\n甲,#1,"), "1");
     expect(read_list(purpose, "姓名,身份证号\n甲,#1,另有安排"), "1?", "unknown C : 另有安排");
     expect(read_list(purpose, "身份证号,备注\n#1,另有安排"), "1?");
@@ -236,7 +238,7 @@ TEST_CASE("lists: what a status or change means depends on the command") {
   const std::string changes = "身份证号,增减\n#1,增员\n#2,减员（已离职）\n#3,死亡\n#4,暂不减员";
   expect(import_list(changes), "1", "leaves");
   expect(read_list(ends, changes), "2", "line 5: the column of changes says neither");
-  expect(read_list(deaths, changes), "3", "line 3: the list reports another change");
+  expect(read_list(deaths, changes), "3?", "line 3: the list reports another change");
   expect(read_list(ends, "身份证号,增减\n#1,\n#2,减员"), "2", "line 2 (no change)");
   expect(read_list(ends, "身份证号,减员原因\n#1,辞职\n#2,死亡"), "1", "column B");
   expect(read_list(ends, "身份证号,备注\n#1,\n#2,减员"), "stops", "--columns change=B");
@@ -293,28 +295,34 @@ TEST_CASE("lists: a row without a number is skipped only if it names nobody") {
 
 TEST_CASE("lists: an unknown text between or below persons needs an answer") {
   const std::string begin = "序号,姓名,身份证号\n1,甲,#1\n";
-  for (const char* text :
-       {"放弃参保人员名单", "二、留任人员", "以下人员未盖章", "填表说明：乙另议"}) {
+  for (const char* text : {"另议人员名单", "二、留任人员", "以下人员未盖章", "填表说明：乙另议"}) {
     const std::string list = begin + text + "\n2,乙,#2";
     expect(import_list(list), "1 2?", "unknown_row 3");
     expect(import_list(list, {.rows = "use=3"}), "1 2");
   }
   expect(read_list(ends, begin + "二、在保\n2,乙,#2"), "1 2?", "unknown_row 3");
-  expect(import_list("姓名,身份证号\n甲,#1\n放弃参保人员\n乙,#2"), "1 2?", "unknown_row 3");
+  expect(import_list("姓名,身份证号\n甲,#1\n另议人员\n乙,#2"), "1 2?", "unknown_row 3");
   expect(import_list(begin + "注：甲已于12月离职，不再参保"), "1?", "unknown_row 3");
+  expect(import_list(begin + "销售部\n2,乙,#2\n2027年1月5日\n第1页 共1页"), "1 2");
+  expect(import_list("自愿放弃参保人员名单\n" + begin), "");
   expect(import_list(begin + "合计,5人"), "1?", "other_total 3");
   expect(import_list(begin + "小计,1人\n2,乙,#2\n小计,1人\n合计,2 人\n经办人：某\n单位（盖章）"),
          "1 2");
 }
 
-TEST_CASE("lists: a death must be stated") {
-  const std::string mixed = "身份证号,减员日期,减员原因\n#1,2026-12-01,死亡\n#2,2026-12-01,退休";
-  expect(read_list(deaths, mixed), "stops", "line 3: no death is stated");
-  expect(read_list(deaths, mixed, {.rows = "C=死亡"}), "1", "减员原因 = 死亡 (rows)");
-  expect(read_list(deaths, mixed, {.rows = "use=3"}), "1 2");
-  expect(read_list(deaths, "身份证号,变动类型\n#1,减员\n#2,身故"), "stops", "line 2: no death");
-  expect(read_list(deaths, "身份证号,停保日期\n#1,2026-12-01"), "1?", "no_death_stated B");
-  expect(read_list(deaths, "身份证号,变动类型,死亡日期\n#1,减员,2026-12-01"), "1");
+TEST_CASE("lists: anything besides persons and days of death needs an answer") {
+  const std::string mixed =
+      "身份证号,死亡日期,减员原因\n#1,2026-12-01,病故\n#2,2026-12-01,出国定居";
+  expect(read_list(deaths, mixed), "1?", "line 3: the line's status");
+  expect(read_list(deaths, "身份证号,变动类型\n#1,减员\n#2,身故"), "1 2?",
+         "no_death_stated “减员”");
+  for (const char* heading :
+       {"身份证号,停保日期", "身份证号,死亡日期（配偶）", "身份证号（遗属）,死亡日期",
+        "疑似死亡人员核查名单\n身份证号,死亡日期"})
+    expect(read_list(deaths, fmt::format("{}\n#1,2026-12-01", heading)), "1?");
+  expect(read_list(deaths, "退休人员名单\n#1"), "1?", "退休人员名单");
+  expect(read_list(deaths, "身份证号,部门\n#1,退休办"), "1?", "退休办");
+  expect(read_list(deaths, "姓名,身份证号,死亡日期\n甲,#1,2026-12-01"), "1");
   expect(read_list(deaths, "#1"), "1");
 }
 
@@ -329,7 +337,8 @@ TEST_CASE("lists: no refusal of a consent is passed over") {
   expect(read_list(consents, "身份证号,是否同意\n#1,是\n#1,否"), "stops",
          "lines 2-3: different statements");
   expect(read_list(premiums, "身份证号,状态\n#1,成功\n#1,已退回"), "stops", "different statements");
-  expect(read_list(premiums, "身份证号,状态\n#1,失败\n#1,成功"), "1");
+  expect(read_list(premiums, "身份证号,状态\n#1,已退回\n#1,成功"), "stops", "different statements");
+  expect(read_list(ends, "身份证号,离职日期\n#1,2027-01-31\n#1,2027/1/31"), "1 1");
   expect(read_list(ends, "身份证号,离职日期\n#1,2027-02-28\n#1,2027-03-31"), "stops",
          "different statements");
   expect(read_list(consents, "身份证号,备注\n#1,不同意", {.columns = "ignore=B"}), "1?",

@@ -83,7 +83,7 @@ export const factWords = defineWords({
   other_total: ['合计与实际人数不符（行号及内容）', 'The total is not the number of persons in line'],
   heading_note: ['列名中的括号说明未被读取', 'The note in this heading is not read'],
   ignored_refusal: ['被忽略的列含有与本次办理相反的内容', 'An ignored column contradicts the action'],
-  no_death_stated: ['该列未表明是身故', 'This column states no death'],
+  no_death_stated: ['该变动类型未表明是身故', 'This change states no death'],
   skipped: ['已跳过', 'Skipped'],
 
   backup: ['备份时间', 'Backup'],

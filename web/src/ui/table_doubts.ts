@@ -63,7 +63,6 @@ const CHINESE: [RegExp, string][] = [
   [/a note that may matter/, '该说明可能影响办理，请核对'],
   [/an empty cell in (.*), which marks others as leaving/, '$1 未填写，而其他行注明了减员'],
   [/two columns with one meaning, \w+/, '有两列含义相同，请指定读取哪一列'],
-  [/no death is stated, as it is in other lines/, '未注明身故，而其他行已注明'],
   [/different statements about one person/, '同一人的记录前后矛盾'],
   [/an empty cell/, '未填写'],
   [/by column ([A-Z]+)/, '按 $1 列筛除'],

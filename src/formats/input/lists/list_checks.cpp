@@ -98,6 +98,8 @@ LineNote ListReader::check_change(const SheetRow& row) {
   }
   const Says change = value_of_cell(text);
   const Says stays = says::kJoins | says::kStays | says::kNothing;
+  if (use_.purpose == ListPurpose::deaths && change == says::kLeaves)
+    doubt("no_death_stated", fmt::format("“{}”", shown_cell(text)));
   is_below_leaver_ = change != 0 && (change & stays) == 0;
   marks_joiners_ = marks_joiners_ || (change & stays) != 0;
   if ((change & rules_->other_changes) != 0 || (change & says::kRetires & ~rules_->changes) != 0)
@@ -199,54 +201,19 @@ void ListReader::note_statement(const ListRow& row) {
   using enum ListPurpose;
   const bool says_no =
       row.note.code == LineCode::other_status || row.note.code == LineCode::contrary_title;
-  if ((use_.purpose == consents || use_.purpose == premiums || use_.purpose == ends) &&
-      (says_no || !row.note)) {
-    const std::hash<std::string_view> hash;
-    statements_.emplace_back(
-        hash(row.person), static_cast<std::uint32_t>(row.row.line),
-        says_no ? 0U : static_cast<std::uint32_t>(hash(cell(row, ListColumn::to))) | 1U);
-  }
-  if (use_.purpose != ListPurpose::deaths || row.note) return;
-  const auto is_of_deaths = [this](std::size_t i) {
-    return kind_of_heading(heading_.row.cell(i)) == "death_day";
-  };
-  if (std::ranges::any_of(heading_.of(ListColumn::to), is_of_deaths)) return;
-  const auto says_death = [](const std::string& text) {
-    return (value_of_cell(text) & says::kDies) != 0;
-  };
-  if (std::ranges::any_of(row.row.cells, says_death)) {
-    states_death_ = true;
-  } else if (!row.is_confirmed) {
-    lines_without_death_.push_back(row.row.line);
-  }
-}
-
-/// 减员 and 停保日期 do not say that a person died. A list without days and changes says nothing, so
-/// the command's reason counts.
-void ListReader::doubt_statements() {
-  TableNotes& all = sheet_.notes();
-  if (states_death_) {
-    for (const std::size_t line : lines_without_death_)
-      all.doubt_line(line, "no death is stated, as it is in other lines",
-                     "--rows ignore={}, or if they died: --rows use={}");
-  } else if (!lines_without_death_.empty()) {
-    for (const ListColumn column : {ListColumn::to, ListColumn::change}) {
-      for (const std::size_t i : heading_.of(column))
-        doubt("no_death_stated",
-              fmt::format("{}: “{}”", column_letters(i), shown_cell(heading_.row.cell(i))));
-    }
-  }
-  std::ranges::sort(statements_);
-  for (std::size_t i = 1; i < statements_.size(); ++i) {
-    const auto& [earlier_person, earlier_line, earlier] = statements_[i - 1];
-    const auto& [person, line, said] = statements_[i];
-    const bool is_retry = use_.purpose == ListPurpose::premiums && earlier == 0;
-    if (person == earlier_person && said != earlier && !is_retry) {
-      for (const std::uint32_t one : {earlier_line, line})
-        all.doubt_line(one, "different statements about one person",
-                       "correct the file, or --rows ignore={}");
-    }
-  }
+  const bool compares =
+      use_.purpose == consents || use_.purpose == premiums || use_.purpose == ends;
+  if (!compares || (row.note && !says_no)) return;
+  const auto day = read_day(cell(row, ListColumn::to));
+  const std::int32_t last_day = day ? *day : 0;
+  const std::int32_t said = says_no ? -1 : last_day;
+  const auto [first_line, first_said] =
+      statements_.try_emplace(std::hash<std::string>{}(row.person), row.row.line, said)
+          .first->second;
+  if (said == first_said) return;
+  for (const std::size_t line : {first_line, row.row.line})
+    sheet_.notes().doubt_line(line, "different statements about one person",
+                              "correct the file, or --rows ignore={}");
 }
 
 }  // namespace baolian::input

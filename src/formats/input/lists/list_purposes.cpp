@@ -40,6 +40,14 @@ PurposeRules rules_of_end(std::string_view kind, Says reasons, Says other_reason
           .no = says::kNo | says::kNotAgreed};
 }
 
+PurposeRules rules_of_deaths() {
+  PurposeRules out = rules_of_end("death_day", says::kDies, says::kQuits);
+  for (const char* kind : {"leaving_reason", "reason"})
+    out.reads_as.emplace_back(kind, ListColumn::status);
+  out.yes = says::kYes | says::kDies;
+  return out;
+}
+
 /// The list names those who did not do something, so a status must say that.
 PurposeRules rules_of_lapse(std::string_view kind, Says done, Says not_done) {
   using enum ListColumn;
@@ -70,7 +78,7 @@ const PurposeRules& rules_of(ListPurpose purpose) {
         .passes = {"class", "from", "to"},
         .yes = says::kYes | says::kPaid}},
       {ListPurpose::ends, rules_of_end("leaving_day", says::kQuits | says::kRetires, says::kDies)},
-      {ListPurpose::deaths, rules_of_end("death_day", says::kDies, says::kQuits)},
+      {ListPurpose::deaths, rules_of_deaths()},
       {ListPurpose::unpaid, rules_of_lapse("payment_status", says::kPaid, says::kNotPaid)},
       {ListPurpose::no_consent, rules_of_lapse("consent_status", says::kAgreed, says::kNotAgreed)},
       {ListPurpose::balances,

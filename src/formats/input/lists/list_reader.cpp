@@ -25,8 +25,8 @@ Error no_column_of_numbers(ListPurpose purpose) {
 }
 
 bool is_particular(std::string_view kind) {
-  return is_any(
-      kind, {"particular", "other_number", "name", "birth", "guardian", "payer", "county", "code"});
+  return is_any(kind, {"particular", "leaving_reason", "other_number", "name", "birth", "guardian",
+                       "payer", "county", "code"});
 }
 
 bool has_same_texts(const Cells& one, const Cells& other) {
@@ -53,6 +53,14 @@ bool is_footer(const Cells& cells) {
   const std::string_view kind = kind_of_heading(text.substr(0, colon));
   return kind == "footer" ||
          (kind == "particular" && (colon != std::string::npos || count_filled(cells) == 1));
+}
+
+/// A day, or a few characters that name a department or a page.
+bool is_label(const std::string& text) {
+  constexpr std::size_t kLabelBytes = 18;
+  if (text.size() > kLabelBytes || has_form_of_title(text) || has_any(text, {":", "("}))
+    return false;
+  return names_group(text) || read_day(text).has_value();
 }
 
 /// The 5 of "合计 5人".
@@ -83,6 +91,10 @@ Result<ListReader> ListReader::open(const OpenTable& open, ListUse use) {
   if (out.sheet_.heading() && !out.heading_.has(ListColumn::number))
     return no_column_of_numbers(out.use_.purpose);
   out.take_title(0, {out.sheet_.title()});
+  if (const std::string& title = out.sheet_.title(); out.use_.purpose == ListPurpose::deaths &&
+                                                     !title.empty() &&
+                                                     !starts_with_any(title, {"Sheet", "工作表"}))
+    out.doubt("unknown_row", fmt::format("“{}”", shown_cell(title)));
   out.doubt_heading_notes();
   return out;
 }
@@ -195,7 +207,8 @@ void ListReader::doubt_text_row(const SheetRow& row, bool is_total) {
   const std::size_t ordinal = text.find("、");
   const Says whole = value_of_cell(
       ordinal == std::string::npos ? text : text.substr(ordinal + std::size("、") - 1));
-  if (!is_neutral || (!is_footer(row.cells) && (whole & (rules_->changes | rules_->yes)) == 0))
+  if (!is_neutral || (!is_footer(row.cells) && !is_label(normalized(text)) &&
+                      (whole & (rules_->changes | rules_->yes)) == 0))
     doubt("unknown_row", fmt::format("{}: “{}”", row.line, text));
 }
 
@@ -236,7 +249,8 @@ bool ListReader::is_skipped(const SheetRow& row) {
 }
 
 bool ListReader::is_known(std::size_t column) const {
-  if (notes().is_ignored(column)) return true;
+  // A saved choice was made for another week's cells, and any remark can refuse a consent.
+  if (notes().is_ignored(column) && use_.purpose != ListPurpose::consents) return true;
   const std::string_view kind = column < heading_.kinds.size() ? heading_.kinds[column] : "";
   // What is due does not show that it was paid.
   if (kind == "due" && use_.purpose == ListPurpose::premiums)
@@ -248,7 +262,6 @@ void ListReader::note_unread(const SheetRow& row) {
   for (std::size_t i = 0; i < row.cells.size(); ++i) {
     if (!row.cells[i].empty() && !notes().is_used(i) && !sheet_.chosen().only.contains(i))
       unread_[i].add(row.cells[i]);
-    // A saved choice was made for another week's cells.
     if (notes().is_ignored(i) && (value_of_cell(row.cells[i]) & values_in_text(row.cells[i]) &
                                   (rules_->other_changes | rules_->no)) != 0)
       doubt("ignored_refusal",
@@ -298,7 +311,6 @@ Result<std::optional<ListRow>> ListReader::next_row() {
   TRY(std::optional<SheetRow> row, sheet_.next_unchecked());
   if (!row) {
     doubt_empty_changes();
-    doubt_statements();
     TRY(notes().check());
     return std::optional<ListRow>{};
   }
@@ -322,6 +334,8 @@ void ListReader::refuse(ListRow& row, LineNote why) {
 }
 
 ListPreview ListReader::preview() const {
+  // Anything besides persons and their days of death can say that they live, so a person reads it.
+  const bool is_of_deaths = use_.purpose == ListPurpose::deaths;
   ListPreview out{.purpose = std::string(purpose_name(use_.purpose)),
                   .file = printable(sheet_.name()),
                   .encoding = sheet_.encoding(),
@@ -329,7 +343,7 @@ ListPreview ListReader::preview() const {
                   .refused = refused_,
                   .skipped = notes().left_out(),
                   .doubts = doubts_,
-                  .needs_accept = !doubts_.empty()};
+                  .needs_accept = !doubts_.empty() || (is_of_deaths && titles_quoted_ > 0)};
   const auto title_of = [this](std::size_t i) { return shown_cell(heading_.row.cell(i)); };
   std::map<std::size_t, std::string_view> read;
   for (const auto& filter : sheet_.chosen().only) read[filter.first] = "rows";
@@ -338,6 +352,10 @@ ListPreview ListReader::preview() const {
   }
   for (const auto& [i, meaning] : read) {
     std::string title = title_of(i);
+    const bool is_plain =
+        title.empty() || (!has_note_in_brackets(title) &&
+                          is_any(kind_of_heading(title), {"number", "name", "death_day"}));
+    out.needs_accept = out.needs_accept || (is_of_deaths && !is_plain);
     if (const auto& only = sheet_.chosen().only; only.contains(i))
       title += " = " + shown_cell(fmt::to_string(fmt::join(only.at(i), "/")));
     out.columns.push_back({column_letters(i), std::move(title), std::string(meaning)});
@@ -348,8 +366,9 @@ ListPreview ListReader::preview() const {
     column.title = title_of(i);
     column.is_known = is_known(i);
     column.is_personal =
-        notes().is_ignored(i) || (i < heading_.kinds.size() && is_particular(heading_.kinds[i]));
-    out.needs_accept = out.needs_accept || !column.is_known;
+        !is_of_deaths && column.is_known &&
+        (notes().is_ignored(i) || (i < heading_.kinds.size() && is_particular(heading_.kinds[i])));
+    out.needs_accept = out.needs_accept || is_of_deaths || !column.is_known;
   }
   return out;
 }

@@ -11,11 +11,9 @@
 /// As with a Sheet, a stop comes in place of the end, so act on no row before the end.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <vector>
 
 #include "formats/input/lists/enrolment_rules.h"
@@ -104,7 +102,6 @@ class ListReader {
   LineNote check_payment(ListRow& row);
   void doubt_empty_changes();
   void note_statement(const ListRow& row);
-  void doubt_statements();
 
   OpenTable file_;  ///< may own the bytes that the sheet reads
   Sheet sheet_;
@@ -122,10 +119,8 @@ class ListReader {
   std::vector<ListDoubt> doubts_;
   std::size_t rows_ = 0;  ///< of persons, also those that are refused or left out
   std::size_t rows_of_section_ = 0;
-  bool states_death_ = false;  ///< a row's value does
-  std::vector<std::size_t> lines_without_death_;
-  /// A hash of the person, the line, and a hash of its last day; 0 if its status says no.
-  std::deque<std::tuple<std::size_t, std::uint32_t, std::uint32_t>> statements_;
+  /// By a hash of the person: the first line, and its last day; -1 if its status says no.
+  std::map<std::size_t, std::pair<std::size_t, std::int32_t>> statements_;
   std::size_t titles_quoted_ = 0;
   std::uint64_t persons_ = 0;
   std::uint64_t refused_ = 0;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <chrono>
+#include <deque>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
