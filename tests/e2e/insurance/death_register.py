@@ -196,13 +196,49 @@ def dead_heirs(one: Insured) -> None:
     one.is_paid()
 
 
-def bill_lost_in_restore(one: Insured) -> None:
+def heir_after_a_changed_bill(corrected: Insured, stranger: Insured) -> None:
+    for one in corrected, stranger:
+        one.stay(encounter=EXPIRED)
+        one.has_task("Name the heir", ["alive"])
+        one.name_heir()
+        one.is_paid()
+    corrected.stay("discharges?bill_version=1", amount="21000")
+    corrected.has_task("its bill has changed", ["alive"])
+    stranger.net.cli(CLERK, "counter", "reverse", f"S1-{stranger.number[-6:]}", "--wrong-person", "--wait-ms=30000")
+    stranger.stay(first=8, amount="40000")
+    stranger.has_task("its bill has changed", [])
+    stranger.is_held()
+
+
+def heir_dead_by_a_bill(one: Insured, early: Insured, spouse: Insured) -> None:
+    early.name_heir(spouse.number)
+    for each in spouse, one, early:
+        each.stay(encounter=EXPIRED)
+        each.has_task("Name the heir", ["alive"])
+    early.is_held()
+    refusal = one.net.cli(f"{B}-registrar", "policy", "payee", one.policies[B], "--person-file", one.file(spouse.number), "--form=G-1", fine=(1, 2, 3))
+    check("a bill states the death" in str(refusal), refusal)
+
+
+def stated_again(one: Insured) -> None:
+    one.stay(encounter=EXPIRED)
+    answer(one.city, f"{B}-adjuster", one.has_task("Name the heir", ["alive"])["id"], "--choice=alive")
+    one.is_paid()
+    one.stay("discharges?bill_version=1", {"deceasedDateTime": "2026-06-05"}, EXPIRED, amount="21000")
+    one.has_task("Name the heir", ["alive"])
+
+
+def bill_lost_in_restore(one: Insured, paid: Insured) -> None:
     backup = back_up(one.city, B)
+    paid.stay(encounter=EXPIRED, amount="100")
+    paid.city.wait("the claim is closed", lambda: paid.city.claim(B, paid.claim).get("state") == "closed")
     one.stay(encounter=EXPIRED)
     one.has_task("Name the heir", ["alive"])
     restore(one.city, B, backup)
     one.has_task("lost the bill", ["alive"])
     one.city.wait("the order is held", lambda: one.order().get("held") == "possible_death")
+    paid.stay(first=8)
+    paid.has_task("lost the bill", ["alive"])
 
 
 def old_list_after_alive(one: Insured, other: Insured) -> None:
@@ -269,7 +305,8 @@ def test(_network: object, options: argparse.Namespace) -> None:
         try:
             products = start_with_products(city)
             scenes = [stay_after_death, death_in_the_stay, bad_lines, bureau_is_away, death_after_the_grant, old_list_after_alive,
-                      silent_correction, reversed_bill, stay_after_a_stated_death, heir_of_the_living, dead_heirs, bill_lost_in_restore]
+                      silent_correction, reversed_bill, stay_after_a_stated_death, heir_of_the_living, dead_heirs, heir_after_a_changed_bill,
+                      heir_dead_by_a_bill, stated_again, bill_lost_in_restore]
             casts = [[Insured(city, products) for _ in range(scene.__code__.co_argcount)] for scene in scenes]
             days.go_to(date(2026, 6, 10))
             for scene, cast in zip(scenes, casts):

@@ -107,6 +107,7 @@ export const CAUSES: Phrase[] = [
   ['the transfer with this reference has come back', '该凭证号的汇款已被退回。请填写新的凭证号。'],
   ['this decision has no payment with this reference', '未找到该凭证号的付款。请刷新后核对。'],
   ['this payment is not posted yet', '这笔付款尚未登记上链。请稍后重试。'],
+  ['a bill states the death of that payee', '账单显示该收款人已身故。请另行指定；账单有误的，请先撤销该身故记录。'],
   ['an officer has recorded the death of that payee', '该收款人已登记身故。请另行指定。'],
   ['the day of death is not possible', '身故日期有误。请核对。'],
   ['another line gives this person another day', '名单中此人有两个不同的身故日期。'],

@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "node/claims/common/term_facts.h"
 #include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -44,8 +45,19 @@ Result<std::optional<DeathEntry>> entry_of_claim(const Services& services, const
   return entry_of_insured(services, claim->policy, id);
 }
 
+/// A lost bill holds the orders of all the person's claims, and nothing else.
 bool counts_for(const ClaimId& claim, const ClaimId& stated_by, const StatedDeath& stated) {
-  return stated.denied_at == TimeMs{} && (stated.source == DeathSource::bill || stated_by == claim);
+  if (stated.denied_at != TimeMs{}) return false;
+  if (stated.source == DeathSource::lost_bill) return claim != ClaimId{};
+  return stated.source == DeathSource::bill || stated_by == claim;
+}
+
+/// A denied row without a claim: it ends no statement, and staff name the payee again.
+Result<void> doubt_payee(const Services& services, const PolicyId& policy, TimeMs since) {
+  TRY(const auto row, services.store.get(kStatedDeaths, {policy, ClaimId{}}));
+  if (!row || row->denied_at < since)
+    services.store.put(kStatedDeaths, {policy, ClaimId{}}, {.denied_at = since});
+  return ok();
 }
 
 std::optional<Death> earliest_death(const std::vector<Death>& all) {
@@ -83,7 +95,7 @@ Result<Life> life_of(const Services& services, const PolicyId& policy, const Cla
     }
   }
   out.death = earliest_death(all);
-  if (out.death || out.alive_at == TimeMs{}) return out;
+  if ((out.death && out.death->is_confirmed) || out.alive_at == TimeMs{}) return out;
   for (const auto& one : policies) {
     TRY(const auto named_at, services.store.get(kPayeeTimes, one.first));
     if (named_at && *named_at > out.alive_at) return out;
@@ -100,12 +112,15 @@ Result<bool> died_before(const Services& services, const ClaimId& claim,
   return life.death && life.death->is_before(discharged_day);
 }
 
-Result<bool> is_dead(const Services& services, const std::string& person) {
+Result<bool> is_dead(const Services& services, const std::string& person, bool or_by_bill) {
   TRY(const auto entry, known_entry(services, person));
   if (entry && entry->died_on != kNoDeath) return true;
   const ledger::StateReader& state = services.state();
   const auto has_record = [&](const ledger::KeyValue& row) {
-    return recorded_death(state, contracts::keys::last_id<PolicyId>(row.key)) != kNoDeath;
+    const auto policy = contracts::keys::last_id<PolicyId>(row.key);
+    if (!or_by_bill) return recorded_death(state, policy) != kNoDeath;
+    const Result<Life> life = life_of(services, policy);
+    return !life || life->death.has_value();
   };
   return std::ranges::any_of(
       services.pseudonyms.known(person).lasting(services.self), [&](const auto& subject) {
@@ -114,23 +129,31 @@ Result<bool> is_dead(const Services& services, const std::string& person) {
 }
 
 Result<void> note_stated_death(const Services& services, const ClaimId& claim,
-                               const contracts::ClaimPayload& bill) {
+                               const contracts::ClaimPayload& bill, bool is_wrong_person) {
   const auto row = contracts::find_claim(services.state(), claim);
-  const auto day = stated_day_of_death(bill);
-  if (!day || !row || row->insurer() != services.self) return ok();
+  if (!row || row->insurer() != services.self) return ok();
   const std::pair key{row->policy, claim};
   TRY(const auto noted, services.store.get(kStatedDeaths, key));
-  if (noted && noted->source == DeathSource::bill && noted->day == *day) return ok();
-  const TimeMs since = row->payload.version == 1 ? row->filed_at : newest_block_time(services);
-  services.store.put(kStatedDeaths, key, {.day = *day, .known_at = since});
+  const auto day = is_wrong_person ? std::nullopt : stated_day_of_death(bill);
+  if (!day && !noted) return ok();
+  const TimeMs since = std::max(row->filed_at, last_corrected_at(services, claim));
+  const bool was_stated = noted && noted->source == DeathSource::bill;
+  if (day && !(was_stated && noted->day == *day && noted->known_at >= since))
+    services.store.put(kStatedDeaths, key, {.day = *day, .known_at = since});
+  if (day || !(was_stated || is_wrong_person)) return ok();
+  TRY(doubt_payee(services, row->policy, std::max(since, noted->denied_at)));
+  if (is_wrong_person) services.store.erase(kStatedDeaths, key);
   return ok();
 }
 
-void note_lost_bill(const Services& services, const PolicyId& policy, const ClaimId& claim) {
-  const auto noted = services.store.get(kStatedDeaths, {policy, claim});
-  if (!noted || (*noted && (*noted)->denied_at == TimeMs{})) return;
-  services.store.put(kStatedDeaths, {policy, claim},
-                     {.source = DeathSource::lost_bill, .known_at = newest_block_time(services)});
+Result<void> note_lost_bill(const Services& services, const PolicyId& id, const ClaimId& claim) {
+  const TimeMs now = newest_block_time(services);
+  TRY(const auto noted, services.store.get(kStatedDeaths, {id, claim}));
+  if (noted && noted->source == DeathSource::bill) TRY(doubt_payee(services, id, now));
+  if (!noted || noted->denied_at != TimeMs{})
+    services.store.put(kStatedDeaths, {id, claim},
+                       {.source = DeathSource::lost_bill, .known_at = now});
+  return ok();
 }
 
 Result<Changes> deny_stated_deaths(const Services& services, const ClaimId& claim, TimeMs at) {

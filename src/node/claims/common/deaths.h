@@ -31,8 +31,8 @@ struct Death {
 
 struct Life {
   std::optional<Death> death = {};
-  TimeMs alive_at = {};  ///< when a death was last taken back; 0: never
-  /// No death stands, and nobody has named a payee since `alive_at`: a named one may be an heir.
+  TimeMs alive_at = {};  ///< when a death was last taken back, or left its bill; 0: never
+  /// No confirmed death stands, and nobody has named a payee since `alive_at`: it may be an heir.
   bool is_payee_in_doubt = false;
 };
 
@@ -42,14 +42,14 @@ Result<Life> life_of(const Services& services, const PolicyId& policy, const Cla
 Result<bool> died_before(const Services& services, const ClaimId& claim,
                          std::uint32_t discharged_day);
 /// Whether an officer has confirmed the death of the person with this normalized number.
-Result<bool> is_dead(const Services& services, const std::string& person);
+Result<bool> is_dead(const Services& services, const std::string& person, bool or_by_bill = false);
 
 /// Remembers what the claim's present bill says, because reading a bill is a recorded access. A
-/// statement stands until a person says `alive`: a silent correction or a reversal does not end it.
+/// statement stands until a person says `alive`: a silent correction only puts the payee in doubt.
 Result<void> note_stated_death(const Services& services, const ClaimId& claim,
-                               const contracts::ClaimPayload& bill);
+                               const contracts::ClaimPayload& bill, bool is_wrong_person = false);
 /// The node cannot read the bill again, so a person must say whether it states a death.
-void note_lost_bill(const Services& services, const PolicyId& policy, const ClaimId& claim);
+Result<void> note_lost_bill(const Services& services, const PolicyId& id, const ClaimId& claim);
 /// The rows of an adjuster's `alive`, which ends all statements that count for the claim.
 Result<Changes> deny_stated_deaths(const Services& services, const ClaimId& claim, TimeMs at);
 /// The latest day on which the patient can have died, by the bill; nullopt if it states no death.

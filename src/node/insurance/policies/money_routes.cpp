@@ -155,6 +155,11 @@ Result<v1::SetPayee::Out> set_payee(const DeathFetcher& deaths, const ApiCall& c
   if (api::has_died(call.services, number)) {
     return api::bad_body("an officer has recorded the death of that payee; name another one");
   }
+  TRY(const bool is_stated_dead, is_dead(call.services, number, /*or_by_bill=*/true));
+  if (is_stated_dead) {
+    return api::bad_body(
+        "a bill states the death of that payee; name another one, or first have that death denied");
+  }
   TRY(const PolicyPayee payee, take_payee(call, id, scope, number, in.form));
   const bool is_set = payee.proposed.empty();
   std::size_t changed = 0;

@@ -51,13 +51,13 @@ Result<void> add_unpaid_orders(const Services& services, const ClaimId& id,
   const Result<std::string> claimant = ClaimantIndex(services.store).get(id);
   if (!claimant && claimant.error().code != Errc::not_found) return claimant.error();
   const std::string insured = claimant ? *claimant : "";
-  if (life.death) {
+  TRY(const std::string named, named_payee(services, claim.policy));
+  if (life.is_payee_in_doubt && !named.empty() && named != insured) {
+    out.owed_to_heir_of_the_living = unpaid;
+  } else if (life.death) {
     TRY(const std::string payee, payee_of_claim(services, claim, insured));
-    TRY(const bool is_heir_dead, is_dead(services, payee));
+    TRY(const bool is_heir_dead, is_dead(services, payee, /*or_by_bill=*/true));
     if (payee == insured || is_heir_dead) out.owed_to_the_dead = unpaid;
-  } else {
-    TRY(const std::string named, named_payee(services, claim.policy));
-    if (!named.empty() && named != insured) out.owed_to_heir_of_the_living = unpaid;
   }
   return ok();
 }
@@ -95,23 +95,23 @@ std::optional<StaffTask> death_task(const ClaimId& id, const contracts::ClaimSta
       "The stay ended after the death. End the policy with 'policy end --reason death', or let the "
       "grant stand.",
       "A bank order would go to the dead person. Name the heir with 'policy payee'.",
-      "A death was taken back, and the payee may be an heir. Name the right payee with 'policy "
-      "payee', also if it is the same one or the insured person.",
+      "A death was taken back, or its bill has changed, and the payee may be an heir. Name the "
+      "right payee with 'policy payee', also if it is the same one or the insured person.",
   });
   const DeathStep step = next_death_step(facts);
   if (step == DeathStep::none) return std::nullopt;
   StaffTask out{.label = id.hex().substr(0, 12), .choices = {}, .holds = {Held::bank_order}};
   out.facts = {{"policy", claim.policy.hex()},
                {"decision_number", std::to_string(claim.next_decision - 1)}};
-  if (step != DeathStep::name_payee) add_death_facts(facts.death, out.facts);
+  const bool has_death = step != DeathStep::name_payee || facts.death.known_at != TimeMs{};
+  if (has_death) add_death_facts(facts.death, out.facts);
   out.facts.push_back({"next", facts.death.source == DeathSource::lost_bill
                                    ? "A restore has lost the bill, so ask the hospital whether the "
                                      "patient has died. If so, name the heir with 'policy payee'."
                                    : kSteps.at(static_cast<std::size_t>(step))});
   if (step == DeathStep::check_grant) out.choices.emplace_back(kGrantStands);
   // Only an officer takes back what an officer has confirmed.
-  if (step != DeathStep::name_payee && !facts.death.is_confirmed)
-    out.choices.emplace_back(kPersonIsAlive);
+  if (has_death && !facts.death.is_confirmed) out.choices.emplace_back(kPersonIsAlive);
   return out;
 }
 

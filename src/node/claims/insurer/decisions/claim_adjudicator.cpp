@@ -508,7 +508,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   TRY(note_stated_death(services_, id, out.file.payload));
   TRY(contracts::Accumulators accumulators, open_all(out));
   if (const auto& grant = out.file.settlement.grant; grant && grant->is_wrong_person)
-    services_.store.erase(kStatedDeaths, {out.file.claim.policy, id});
+    TRY(note_stated_death(services_, id, out.file.payload, /*is_wrong_person=*/true));
   if (!ruling) TRY(await_contents(out.file, services_.clock()));
   out.kept.file.ruling = ruling;
   TRY(ruling ? add_choice(out, accumulators, diagnoses) : add_history(out));

@@ -226,8 +226,8 @@ Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
   const auto state = contracts::find_decision(services_.state(), id, number);
   if (!find_posted(services_.store, services_.state(), id, number)) {
     // Before the amounts, from which the bank order follows.
-    if (state && state->paid_at == TimeMs{} && !services_.records.contains(claim->payload))
-      note_lost_bill(services_, claim->policy, id);
+    if (!services_.records.contains(claim->payload))
+      TRY(note_lost_bill(services_, claim->policy, id));
     TRY(fetch_openings(id, *claim, content));
   }
   // Nothing else is left to do for a decision that is paid and explained.
