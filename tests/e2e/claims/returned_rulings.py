@@ -274,6 +274,8 @@ def declined_for_death(one: Patient, recorder: str, *ruling: str) -> None:
     """The recorder has a claim on the stay, or none."""
     one.report(6, "C", 20000)
     claim = one.payer(SECOND, 6)["claim"]
+    # An earlier death would leave the first payer's claim to its adjusters, and this payer would wait for them.
+    one.city.wait("the claim is in review", lambda: "decision" in one.cases(SECOND, claim))
     one.end(recorder, "death", "2026-05-08")
     one.city.wait("the adjusters learn of the death", lambda: "possible_death" in one.cases(SECOND, claim))
     if recorder == FIRST:
