@@ -1,7 +1,6 @@
 #include "node/claims/common/deaths.h"
 
 #include <algorithm>
-#include <tuple>
 #include <vector>
 
 #include "contracts/calendar.h"
@@ -60,27 +59,18 @@ Result<void> doubt_payee(const Services& services, const PolicyId& policy, TimeM
   return ok();
 }
 
-std::optional<Death> earliest_death(const std::vector<Death>& all) {
-  if (all.empty()) return std::nullopt;
-  Death out = *std::ranges::min_element(
-      all, {}, [](const Death& one) { return std::tuple(one.day, one.known_at); });
-  out.is_confirmed = std::ranges::any_of(all, &Death::is_confirmed);
-  return out;
-}
-
 }  // namespace
 
 Result<Life> life_of(const Services& services, const PolicyId& policy, const ClaimId& claim) {
   Life out;
   std::vector<Death> all;
   TRY(const auto entry, entry_of_insured(services, policy, claim));
-  const TimeMs registered_alive =
-      entry && entry->died_on == kNoDeath ? entry->entered_at : TimeMs{};
+  if (entry && entry->died_on == kNoDeath) out.alive_at = entry->entered_at;
+  const TimeMs registered_alive = out.alive_at;
   if (entry && entry->died_on != kNoDeath) {
     const DeathSource source = entry->policy ? DeathSource::policy : DeathSource::of_register;
     all.push_back({entry->died_on, source, entry->known_at, true});
   }
-  out.alive_at = registered_alive;
   TRY(const auto policies, policies_of_same_person(services, policy));
   for (const auto& one : policies) {
     const auto own = contracts::find_death(services.state(), one.first);
@@ -94,7 +84,9 @@ Result<Life> life_of(const Services& services, const PolicyId& policy, const Cla
         all.push_back({stated.day, stated.source, stated.known_at, false, key.second});
     }
   }
-  out.death = earliest_death(all);
+  const auto order = [](const Death& one) { return std::pair(one.day, one.known_at); };
+  if (!all.empty()) out.death = std::ranges::min(all, {}, order);
+  if (out.death) out.death->is_confirmed = std::ranges::any_of(all, &Death::is_confirmed);
   if ((out.death && out.death->is_confirmed) || out.alive_at == TimeMs{}) return out;
   for (const auto& one : policies) {
     TRY(const auto named_at, services.store.get(kPayeeTimes, one.first));

@@ -77,7 +77,6 @@ Result<OrderCheck> check_claim_and_payee(const Services& services, const claims:
   if (pays_too_much || for_task == Hold::overpayment) return OrderCheck{Hold::overpayment};
   TRY(std::string insured, ClaimantIndex(services.store).find(rows.id));
   TRY(std::string payee, payee_of_claim(services, rows.claim, std::move(insured)));
-  // A task says better what to do about a death that only a bill states.
   TRY(const bool has_died, is_dead(services, payee, /*or_by_bill=*/for_task == Hold::none));
   if (has_died) return OrderCheck{Hold::payee_dead};
   if (for_task != Hold::none) return OrderCheck{for_task};
