@@ -127,6 +127,7 @@ def replace_disk(consortium: Consortium) -> None:
     host.join()
     wait_for("the node says that it does not vote", VOTES_S, lambda: says_not_voting(host.status()))
     renew_node_key(consortium, host, "lost its disk")
+    host.resume("registrar")
     pay_claim(consortium, host.name)
 
 

@@ -37,6 +37,7 @@ def survive_emergency(consortium: Consortium) -> None:
         host.start()
     for host in lost:
         wait_for(f"{host.name} has all blocks", VOTES_S, lambda: host.status().get("certified_height", 0) >= height)
+        host.resume("officer" if host.name == "bureau" else "registrar")
     pay_claim(consortium)
 
 

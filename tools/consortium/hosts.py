@@ -114,6 +114,20 @@ class Host:
         self.tool("restore", self.backup, "--to", self.settings, "--data", self.data)
         shutil.copy(self.backups / "passphrase", self.settings)
 
+    def resume(self, profile: str) -> None:
+        """After a restore: staff accept the list of what to enter again, once the node has caught up."""
+        file = self.people / f"profiles/{self.name}-{profile}.json"
+
+        def answer(*options: str) -> Any:
+            command = self.command("baolian", "--json", "--profile", file, "node", "resume", *options)
+            return json.loads(subprocess.run(command, capture_output=True, text=True, check=False).stdout or "{}")
+
+        def is_accepted() -> bool:
+            shown = answer()
+            return "fingerprint" in shown and bool(answer("--accept", shown["fingerprint"]).get("was_paused"))
+
+        wait_for(f"{self.name} ends its recovery", JOINED_S, is_accepted)
+
     def kill(self) -> None:
         if self.process:
             self.process.kill()

@@ -488,7 +488,8 @@ def unintended_versions(scene: Scene) -> None:
     scene.city.settle(HOSPITAL, interim)
     second = patient.bundle(BILL)
     bundles.resources(second, "Claim")[0]["identifier"][1]["value"] += "-2"
-    check("of the reported bill is missing" in refusal(patient, second), "a final bill has all invoices")
+    check("which is the newest" in refusal(patient, second), "a final bill has all invoices")
+    scene.city.net.cli(CLERK, "stay", "rejected", "--close", patient.number)
     patient.settle()
     check("an earlier version" in refusal(patient, interim), "an old file does not replace a newer one")
     other = bundles.with_details(patient.bundle(SMALLER + 100), interim=True)

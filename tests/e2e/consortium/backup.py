@@ -201,6 +201,10 @@ def lose_payee(net):
     shutil.copytree(net.root / "older-local", data / "local")
     (data / "payment-service/delay_ms").unlink()
     net.start(INSURER)
+    task, = network.wait_for("the lost bill may have stated a death", 60,
+                             lambda: net.cli(f"{INSURER}-adjuster", "task", "list", "--kind", "possible_death")["tasks"])
+    fingerprint = net.cli(f"{INSURER}-adjuster", "task", "show", task["id"])["fingerprint"]
+    net.cli(f"{INSURER}-adjuster", "task", "answer", task["id"], "--accept", fingerprint, "--choice", "alive")
     network.wait_for("the claim is paid", 60, lambda: state() == "closed")
 
 

@@ -205,7 +205,8 @@ Result<bool> is_still_unread(const Services& services, const MessageStay& own,
   for (const Hash& stay : stays) {
     TRY(const StayInbox inbox, stay_inbox(services, stay_of_subject(stay)));
     const auto repairs = [&](const InboxEntry& one) {
-      return one.says.bill == inbox.reported && one.says.updated == message.updated;
+      return one.kind == EntryKind::bill && one.arrived >= message.arrived &&
+             one.says.updated == message.updated;
     };
     if (inbox.reported_at > message.arrived && std::ranges::any_of(inbox.entries, repairs))
       return false;
