@@ -304,7 +304,7 @@ def rulings(net):
     wait(net, claim, 4, "in_review")
     declined = net.cli(ADJUSTER, "claim", "review", claim, "--reason", "维持原决定", "--verdict", "decline", fine=None)
     check("corrected during the review" in declined.get("message", ""), f"a rejected complaint does not cancel the payout: {declined}")
-    send(net, reversal(dearer))
+    send(net, reversal(bill(bed, surgery)))
     wait(net, claim, 5, "in_review")
     nothing = sign_twice(net, claim)
     # The hospital holds 3,500.00 of the first bill and a credit of 200.00. The rest is an overpayment.
