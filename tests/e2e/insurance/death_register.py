@@ -8,11 +8,12 @@ from datetime import date
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+from insurance import policy_import
 from support import network
 from support.network import ACCEPT, bundles, check
 from support.region_scenes import back_up, restore
 from support.settlement_files import ROOT, Json
-from support.settlement_network import City, bill, calendar, person_number
+from support.settlement_network import City, bill, calendar
 
 A, B = "insurer-0", "insurer-1"
 HOSPITAL, OFFICER, CLERK = "hospital-a", "bureau-officer", "hospital-a-registrar"
@@ -25,7 +26,7 @@ class Insured:
     """Insurer B pays 2,800.00 of the stay from 1 to 5 June. The cover at insurer A ran out before it."""
 
     def __init__(self, city: City, products: dict[str, str]) -> None:
-        self.city, self.net, self.number = city, city.net, person_number(next(NUMBERS))
+        self.city, self.net, self.number = city, city.net, policy_import.number("19700101", next(NUMBERS))
         self.policies = {node: city.enrol(node, products[node], [self.number], "2026-01-01", last)[0] for node, last in ((A, "2026-05-20"), (B, "2026-12-31"))}
         self.claim = ""
 
@@ -198,14 +199,15 @@ def dead_heirs(one: Insured) -> None:
 
 def heir_after_a_changed_bill(corrected: Insured, stranger: Insured) -> None:
     for one in corrected, stranger:
-        one.stay(encounter=EXPIRED)
+        one.stay(encounter=EXPIRED, first=8)
         one.has_task("Name the heir", ["alive"])
         one.name_heir()
         one.is_paid()
-    corrected.stay("discharges?bill_version=1", amount="21000")
+    corrected.stay("discharges?bill_version=1", first=8)
+    corrected.stay()
     corrected.has_task("its bill has changed", ["alive"])
-    stranger.net.cli(CLERK, "counter", "reverse", f"S1-{stranger.number[-6:]}", "--wrong-person", "--wait-ms=30000")
-    stranger.stay(first=8, amount="40000")
+    stranger.net.cli(CLERK, "counter", "reverse", f"S8-{stranger.number[-6:]}", "--wrong-person", "--wait-ms=30000")
+    stranger.stay(amount="40000")
     stranger.has_task("its bill has changed", [])
     stranger.is_held()
 
@@ -221,10 +223,11 @@ def heir_dead_by_a_bill(one: Insured, early: Insured, spouse: Insured) -> None:
 
 
 def stated_again(one: Insured) -> None:
-    one.stay(encounter=EXPIRED)
+    one.stay(encounter=EXPIRED, first=8)
     answer(one.city, f"{B}-adjuster", one.has_task("Name the heir", ["alive"])["id"], "--choice=alive")
     one.is_paid()
-    one.stay("discharges?bill_version=1", {"deceasedDateTime": "2026-06-05"}, EXPIRED, amount="21000")
+    one.stay("discharges?bill_version=1", {"deceasedDateTime": "2026-06-09"}, EXPIRED, first=8, amount="20001")
+    one.stay()
     one.has_task("Name the heir", ["alive"])
 
 

@@ -111,8 +111,11 @@ TEST_CASE("a time passes over no invoice that nobody has cancelled", "[node][inb
     CHECK(newest_among({old, sent_at(stating("B", "A"), 1, 5), cancellation}) == 1);
   }
   CHECK(newest_among({old, next, sent_at(stating("", "B"), 1, 6)}) == -1);
-  const BillStatement again = sent_at(stating("A", "", "again"), 1, 3);
-  CHECK(newest_among({old, sent_at(stating("", "A"), 1, 2), again, next}) == -1);
+  BillStatement again = sent_at(stating("A", "", "again"), 1, 3);
+  BillStatement first_end = sent_at(stating("", "A"), 1, 2);
+  again.invoices[0].total = 90;
+  first_end.cancelled_issues = {{.number = "A", .total = 100}};
+  CHECK(newest_among({old, first_end, again, next}) == -1);
   CHECK(newest_among({sent_at(stating("AB"), 1, 1), sent_at(stating("", "B"), 1, 6)}) == -1);
   CHECK(newest_among(
             {old, next, sent_at(stating("", "A"), 1, 6), sent_at(stating("", "B"), 1, 7)}) > 1);

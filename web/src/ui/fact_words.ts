@@ -105,7 +105,10 @@ export const sentenceWords = defineWords({
   enter_cash_book: ['按收费记录补录收款和退款。', 'Payments and refunds, from the cash book.'],
   enter_payees: ['指定的收款人。', 'The payees that you named.'],
   enter_deaths: ['身故登记及其撤销。', 'Deaths, and persons who were found alive.'],
-  enter_returned_transfers: ['被银行退回的汇款、重新汇出的款项和线下支付的款项。', 'Transfers that came back, those that replaced them, and payments by hand.'],
+  enter_returned_transfers: [
+    '被银行退回的汇款、重新汇出的款项和线下支付的款项。',
+    'Transfers that came back, those that replaced them, and payments by hand.',
+  ],
   may_be_paid: [
     '备份之后可能已经支付（含线下支付）。请核对银行流水并登记结果。',
     "It may have been paid since the backup, also by hand. Check the bank's statement, and record the outcome.",
@@ -149,7 +152,10 @@ export const valueWords = defineWords({
   register: ['医保局身故登记', "the bureau's register"],
   policy: ['本公司保单', 'one of our policies'],
   bill: ['医院账单', 'a bill'],
-  lost_bill: ['账单在节点恢复时丢失，请向医院核实患者是否身故', 'a restore has lost the bill; ask the hospital whether the patient died'],
+  lost_bill: [
+    '账单在节点恢复时丢失，请向医院核实患者是否身故',
+    'a restore has lost the bill; ask the hospital whether the patient died',
+  ],
   warning: ['医院此前的提醒', 'an earlier warning of a hospital'],
 });
 

@@ -95,14 +95,9 @@ export const CAUSES: Phrase[] = [
   ['the task has ended, so nothing was done', '该待办已结束，本次未办理。'],
   ['the task has the answer', '该待办已由同事作出另一项处理，本次未办理。'],
   [
-    'the kept money has not left yet',
-    '款项尚未付出，不能直接办结。请扣除后付款，或选择“办结，暂停的付款照付”。',
-    'The money has not left yet. Lower the payment, or close the case and pay it in full.',
-  ],
-  [
-    'the money has not left yet: this case holds',
-    '款项尚未付出，不能直接办结。请等待医院更正账单，或选择“办结，暂停的付款照付”。',
-    'The money has not left yet. Wait for the hospital to correct the bill, or close the case and pay it in full.',
+    'the money has not left yet',
+    '款项尚未付出，不能直接办结。请扣除后付款，或等待医院更正账单，或选择“办结，暂停的付款照付”。',
+    'The money has not left yet. Lower the payment, wait for a corrected bill, or close the case and pay it in full.',
   ],
   ['the transfer with this reference has come back', '该凭证号的汇款已被退回。请填写新的凭证号。'],
   ['this decision has no payment with this reference', '未找到该凭证号的付款。请刷新后核对。'],

@@ -4,9 +4,11 @@ import { test } from 'node:test';
 import { factWords, sentenceWords } from '../../src/ui/fact_words';
 import { acceptWords, choiceWords, heldWords, kindAdvice, kindWords } from '../../src/ui/task_words';
 
-const sources = readdirSync('src/node', { recursive: true, encoding: 'utf8' })
-  .filter((path) => /\.(cpp|h)$/.test(path))
-  .map((path) => readFileSync(`src/node/${path}`, 'utf8'));
+const sources = ['src/node', 'src/formats/input/lists'].flatMap((folder) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.(cpp|h)$/.test(path))
+    .map((path) => readFileSync(`${folder}/${path}`, 'utf8')),
+);
 const ofTasks = sources.filter((text) => /\b(StaffTask|TaskFact|TaskKind|ClaimCase)\b/.test(text)).join('\n');
 
 /** How the node writes the name of a kind or of a fact. */

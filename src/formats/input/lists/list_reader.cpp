@@ -293,8 +293,9 @@ Result<ListRow> ListReader::take(SheetRow row) {
   if (!heading_.has(ListColumn::number) && out.row.is_data) TRY(find_bare_numbers(out.row));
   out.note = read_number(out);
   const bool is_text = out.person.empty() && is_skipped(out.row);
-  rows_ += is_text ? 0U : 1U;
-  rows_of_section_ += is_text ? 0U : 1U;
+  const bool counts = !is_text && (!out.person.empty() || count_filled(cells) > 1);
+  rows_ += counts ? 1U : 0U;
+  rows_of_section_ += counts ? 1U : 0U;
   if (is_text || !out.row.is_data) return ListRow{.row = std::move(out.row), .is_skipped = true};
   if (!out.note) out.note = was_below_title ? LineNote{LineCode::contrary_title} : check_row(out);
   if (out.is_skipped) return out;

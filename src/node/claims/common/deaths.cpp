@@ -7,7 +7,6 @@
 #include "contracts/operations.h"
 #include "node/claims/common/term_facts.h"
 #include "node/persons/correspondence/claimant_index.h"
-#include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -128,7 +127,8 @@ Result<void> note_stated_death(const Services& services, const ClaimId& claim,
   TRY(const auto noted, services.store.get(kStatedDeaths, key));
   const auto day = is_wrong_person ? std::nullopt : stated_day_of_death(bill);
   if (!day && !noted) return ok();
-  const TimeMs since = std::max(row->filed_at, last_corrected_at(services, claim));
+  const auto facts = record_facts(services.state(), row->payload);
+  const TimeMs since = std::max(row->filed_at, facts ? facts->version.registered_at : TimeMs{});
   const bool was_stated = noted && noted->source == DeathSource::bill;
   if (day && !(was_stated && noted->day == *day && noted->known_at >= since))
     services.store.put(kStatedDeaths, key, {.day = *day, .known_at = since});

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { badInput, type Client, defineWords, listed, normalized, type PostAnswer, useWrite, wordFor } from '../../core';
-import { Checkbox, type Choices, factWords, Form, LeftOut, Notice, TextField, WriteButton, WriteState } from '../../ui';
+import { Checkbox, type Choices, Form, factWords, LeftOut, Notice, TextField, WriteButton, WriteState } from '../../ui';
 
 export type ListPreview = PostAnswer<'/v1/lists/check'>['preview'];
 

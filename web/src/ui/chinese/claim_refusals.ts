@@ -150,9 +150,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['your role may not see payouts', '当前角色无权查看赔款金额。'],
 
   // Payments and accounts.
-  ['this case holds a bank order', '款项尚未付出，付款指令已暂缓。请等待医院更正账单，或选择全额支付后办结。'],
-  ['money has not left yet', '款项尚未付出，付款指令已暂缓。请调减付款金额，或选择全额支付后办结。'],
-  ['a bank order of claim {} in this year is not paid yet', '本年度理赔 $1 尚未付款。请待款项退回后办结，或选择全额支付。'],
   ['the claim has no corrected bill to look at', '该理赔没有待办事项；审核中的理赔须作出决定。'],
   ['the claim has no such case', '该待办事项已不存在，请刷新。'],
   [
