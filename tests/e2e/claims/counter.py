@@ -439,9 +439,10 @@ def two_numbers_for_one(net, full):
     check(fault_codes(net, file) == ["second_stay"], "nor if its invoice replaces that one")
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person", "this bill replaces")
     shows(json.dumps(net.cli(CLERK, "discharge", file, fine=(3,))), "stay 00888 of this person", "this bill replaces")
-    net.cli(CLERK, "stay", "rejected", "--close", "888")  # or the clerk must choose between its two invoices
     file = numbered(net, person, "888", "142", 700)
-    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person overlaps")
+    order = settle(net, file, fine=(3,))
+    check(order["task"]["kind"] == "order_unknown", f"its refused bill has another invoice: {order}")
+    shows(json.dumps(settle(net, file, "--accept", order["fingerprint"], fine=(3,))), "bill_has_faults", "stay 00888 of this person overlaps")
     shows(json.dumps(net.cli(CLERK, "discharge", file, ACCEPT)), "stay 00888 of this person overlaps")
     check(settle(net, numbered(net, person, "888", "142", 600))["corrected"], "a second stay is corrected as any other")
 
