@@ -468,7 +468,8 @@ def invoice_left_out(net, full):
 
     def with_cancelled(bundle):
         claim = bundles.resources(bundle, "Claim")[0]
-        bundle["entry"].append({"resource": claim | {"id": "old", "status": "cancelled", "identifier": [claim["identifier"][0] | {"value": "0061"}]}})
+        bundle["entry"].append({"resource": claim | {"id": "old", "status": "cancelled", "identifier": [claim["identifier"][0] | {"value": "0061"}],
+                                                     "total": claim["total"] | {"value": 800}}})
 
     check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, with_cancelled)) == [], "the file cancels it")
 
@@ -477,8 +478,8 @@ def invoice_left_out(net, full):
 
     check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, replacing)) == [], "the new invoice replaces it")
     file = numbered(net, person, "S6", "0063", 50, has_code=False)
-    check(fault_codes(net, file) == ["invoice_missing"], "a late invoice alone")
-    shows(json.dumps(settle(net, file, fine=(3,))), "invoice 0061")
+    check(fault_codes(net, file) == ["order_unknown", "invoice_missing"], "a late invoice alone")
+    shows(json.dumps(settle(net, file, fine=(3,))), "order_unknown", "0061")
     check(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["corrected"], "a clerk accepts that it counts as reversed")
 
     def cancelled(bundle):
@@ -486,7 +487,7 @@ def invoice_left_out(net, full):
 
     check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, cancelled)) == [], "a reversal of the valid invoice")
     file = numbered(net, person, "S6", "0061", 800, False, cancelled)
-    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "invoice 0063")
+    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "order_unknown", "0063")
     check(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["reversed"], "and so for this one")
 
 
