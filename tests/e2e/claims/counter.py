@@ -487,8 +487,8 @@ def invoice_left_out(net, full):
 
     check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, cancelled)) == [], "a reversal of the valid invoice")
     file = numbered(net, person, "S6", "0061", 800, False, cancelled)
-    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "order_unknown", "0063")
-    check(net.cli(CLERK, "discharge", file, ACCEPT)["discharges"][0]["reversed"], "and so for this one")
+    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "earlier version")
+    check(counter(net, "show", "S6")["total"] == 50_00, "the cancellation of the old invoice leaves the new one")
 
 
 def preview_that_differs(net, full):
