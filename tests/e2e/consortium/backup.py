@@ -198,8 +198,11 @@ def lose_payee(net):
     shutil.copytree(net.root / "older-local", data / "local")
     (data / "payment-service/delay_ms").unlink()
     net.start(INSURER)
-    task, = network.wait_for("the lost bill may have stated a death", 60,
-                             lambda: net.cli(f"{INSURER}-adjuster", "task", "list", "--kind", "possible_death")["tasks"])
+
+    def own_tasks():  # the person's other claims with unpaid orders have one too
+        return [one for one in net.cli(f"{INSURER}-adjuster", "task", "list", "--kind", "possible_death")["tasks"] if one["label"] == claim[:12]]
+
+    task, = network.wait_for("the lost bill may have stated a death", 60, own_tasks)
     fingerprint = net.cli(f"{INSURER}-adjuster", "task", "show", task["id"])["fingerprint"]
     net.cli(f"{INSURER}-adjuster", "task", "answer", task["id"], "--accept", fingerprint, "--choice", "alive")
     network.wait_for("the claim is paid", 60, lambda: state() == "closed")
