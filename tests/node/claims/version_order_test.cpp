@@ -116,6 +116,9 @@ TEST_CASE("a time passes over no invoice that nobody has cancelled", "[node][inb
   again.invoices[0].total = 90;
   first_end.cancelled_issues = {{.number = "A", .total = 100}};
   CHECK(newest_among({old, first_end, again, next}) == -1);
+  const BillStatement same_again = sent_at(old, 1, 3);
+  CHECK(newest_among({old, first_end, same_again, next}) == -1);
+  CHECK(newest_among({old, first_end, same_again, sent_at(stating("B", "A"), 1, 5)}) == 3);
   CHECK(newest_among({sent_at(stating("AB"), 1, 1), sent_at(stating("", "B"), 1, 6)}) == -1);
   CHECK(newest_among(
             {old, next, sent_at(stating("", "A"), 1, 6), sent_at(stating("", "B"), 1, 7)}) > 1);

@@ -50,8 +50,9 @@ bool cancels_issue(const BillStatement& x, const StatedInvoice& one) {
 
 /// Whether a version cancels this invoice of `y`, and is not known to be older than `y`.
 bool is_ended(const StatedInvoice& one, const BillStatement& y, const StatedTogether& all) {
+  const TimeMs updated = all.updated.at({y.version, y.sender});
   return std::ranges::any_of(all.statements, [&](const BillStatement* end) {
-    const bool is_older = end->updated != TimeMs{} && end->updated < y.updated;
+    const bool is_older = end->updated != TimeMs{} && end->updated < updated;
     return !all.lapsed.contains(end->version) && !is_older &&
            (cancels_issue(*end, one) ||
             (end->cancels(one.number) && std::ranges::count(end->named, y.version) > 0));
@@ -108,14 +109,23 @@ bool follows_by_content(const BillStatement& x, const BillStatement& y, const St
          std::ranges::count(x.completes, y.bill) > 0;
 }
 
-/// A time says nothing about an invoice that `x` does not have and no version cancels. But it
-/// contradicts a version that replaces `x`, which makes a circle.
-bool follows_by_time(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
-  const auto is_passed_over = [&](const StatedInvoice& one) {
+/// Whether `y` has an invoice that `x` does not have and no version cancels.
+bool passes_over(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+  return std::ranges::any_of(y.invoices, [&](const StatedInvoice& one) {
     return !x.has_invoice(one.number) && !is_ended(one, y, all);
+  });
+}
+
+/// A time says nothing about an invoice that `x` passes over, also if it was issued again after `y`
+/// had cancelled it. But it contradicts a version that replaces `x`, which makes a circle.
+bool follows_by_time(const BillStatement& x, const BillStatement& y, const StatedTogether& all) {
+  const auto is_issued_again = [&](const BillStatement* again) {
+    return !all.lapsed.contains(y.version) && !all.lapsed.contains(again->version) &&
+           replaces_invoice(y, *again) && passes_over(x, *again, all);
   };
   if (x.sender != y.sender || x.sender.is_zero() || may_drop_invoices(y, x, all) ||
-      (std::ranges::any_of(y.invoices, is_passed_over) && !replaces_invoice(y, x))) {
+      ((passes_over(x, y, all) || std::ranges::any_of(all.statements, is_issued_again)) &&
+       !replaces_invoice(y, x))) {
     return false;
   }
   const TimeMs before = all.updated.at({y.version, y.sender});
