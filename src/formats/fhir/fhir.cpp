@@ -5,6 +5,7 @@
 #include <charconv>
 #include <fstream>
 #include <set>
+#include <utility>
 
 #include "core/normalized_text.h"
 #include "formats/fhir/dates.h"
@@ -382,15 +383,39 @@ Result<void> check_count(const FoundStays& found) {
   return fail(Errc::fhir_no_encounter, std::move(what));
 }
 
-SkippedStay unread_stay(const Stay& stay, const FhirOptions& options, Error error) {
+/// A note would not show that insurers pay for a stay which the file takes back.
+void refuse_withdrawn_stays(FoundStays& found, const FhirOptions& options) {
+  if (!options.is_reported || found.other_encounters.empty()) return;
+  std::set<std::string> numbers;
+  for (const Stay& stay : found.stays) {
+    if (const auto number = encounter_number(*stay.encounter)) numbers.insert(normalized(*number));
+  }
+  for (Stay& other : found.other_encounters) {
+    const auto number = encounter_number(*other.encounter);
+    if (!number || numbers.contains(normalized(*number))) continue;
+    const bool is_cancelled =
+        std::exchange(other.progress, Progress::finished) == Progress::cancelled;
+    Discharge known;
+    const bool has_ended = read_period(other, options, known).has_value();
+    if (!(is_cancelled || has_ended) || !options.is_reported(*number, known.payload.admitted_day))
+      continue;
+    other.progress = Progress::cancelled;
+    other.refuse(invalid_at(other.encounter->place(),
+                            "this stay is reported, but now has the status or class of no stay. To "
+                            "reverse it, send it with its cancelled invoices"));
+    found.stays.push_back(std::move(other));
+  }
+}
+
+SkippedStay unread_stay(const Stay& stay, Error error) {
   Discharge known;
-  if (!read_period(stay, options, known)) known = {};
   if (auto number = encounter_number(*stay.encounter))
     known.payload.encounter_number = *std::move(number);
   if (auto all = identifiers_of(*stay.encounter)) known.identifiers = *std::move(all);
   known.has_bill = stay.has_bill;
   SkippedStay out = skipped_stay(known, std::move(error));
   out.cancels = !stay.void_bills.empty() ||
+                (stay.progress == Progress::cancelled && stay.claims.empty()) ||
                 std::ranges::any_of(stay.claims, [](auto* bill) { return is_credit_note(*bill); });
   return out;
 }
@@ -398,6 +423,7 @@ SkippedStay unread_stay(const Stay& stay, const FhirOptions& options, Error erro
 Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& options) {
   TRY(const Bundle bundle, Bundle::parse(text));
   FoundStays found = find_stays(bundle, options);
+  refuse_withdrawn_stays(found, options);
   TRY(check_count(found));
   TRY(const FhirOptions effective, with_currency(options, found.stays));
   DischargeFile out;
@@ -407,7 +433,7 @@ Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& opti
   for (const Stay& stay : found.stays) {
     Result<Discharge> discharge = read_stay(bundle, stay, effective, text, out.passed_over);
     if (!discharge.has_value()) {
-      out.skipped.push_back(unread_stay(stay, effective, discharge.error()));
+      out.skipped.push_back(unread_stay(stay, discharge.error()));
       continue;
     }
     source_bytes += discharge->source_bundle.size();
@@ -509,8 +535,6 @@ SkippedStay skipped_stay(const Discharge& read, Error error) {
           .error = std::move(error),
           .has_bill = read.has_bill,
           .identifiers = read.identifiers,
-          .admitted_day = std::min(bill.admitted_day, bill.discharged_day),
-          .discharged_day = std::max(bill.admitted_day, bill.discharged_day),
           .cancels = !read.void_invoices.empty()};
 }
 

@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -56,6 +57,9 @@ struct FhirOptions {
   bool may_skip_all = false;  ///< a file whose stays are all skipped is no error
   /// The reporter's national codes. A bill that states another is skipped. Empty: none is compared.
   std::vector<std::string> provider_codes = {};
+  /// Whether a bill of this stay stands. Its Encounter is then skipped, and not passed over, if it
+  /// is cancelled or has ended as no stay. `admitted_day` is 0 if the file does not state it.
+  std::function<bool(const std::string& number, std::uint32_t admitted_day)> is_reported = {};
 };
 
 /// The bill of a stay, a special visit or a sale.
@@ -95,10 +99,8 @@ struct SkippedStay {
   Error error;
   bool has_bill = false;
   std::vector<std::string> identifiers = {};  ///< as those of a Discharge, if they can be read
-  std::uint32_t admitted_day = 0;             ///< both are 0 if they cannot be read
-  std::uint32_t discharged_day = 0;
-  bool cancels = false;      ///< it has a cancellation or a credit note
-  bool is_lost_end = false;  ///< it stands for all that a file has lost at its end
+  bool cancels = false;                       ///< it has a cancellation or a credit note
+  bool is_lost_end = false;                   ///< it stands for all that a file has lost at its end
 };
 
 SkippedStay skipped_stay(const Discharge& read, Error error);

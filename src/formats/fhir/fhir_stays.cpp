@@ -167,6 +167,7 @@ class StayFinder {
       }
       if (stay.progress == Progress::finished || is_reported(stay)) continue;
       count_unfinished(*facts_of(*stay.encounter));
+      if (stay.progress == Progress::cancelled) add_other(*stay.encounter, stay.progress);
     }
     std::erase_if(found_.stays, [](const Stay& stay) { return !is_reported(stay); });
     say_what_is_none();
@@ -270,13 +271,21 @@ class StayFinder {
       moves_.push_back(&entry);
     } else if (!facts->kind) {
       if (facts->progress == Progress::finished) ++other_classes_[shown_code(facts->class_code)];
+      add_other(entry, facts->progress);
     } else if (facts->progress == Progress::other) {
       count_unfinished(*facts);
+      add_other(entry, facts->progress);
     } else {
       add_stay(entry, std::nullopt);
       found_.stays.back().kind = *facts->kind;
       found_.stays.back().progress = facts->progress;
     }
+  }
+
+  void add_other(const BundleEntry& entry, Progress progress) {
+    if (entry.is_contained) return;
+    found_.other_encounters.push_back(
+        {.encounter = &entry, .encounters = {&entry}, .refused = {}, .progress = progress});
   }
 
   /// Claims with the same number are the invoices of one sale.

@@ -38,6 +38,8 @@ struct Stay {
 
 struct FoundStays {
   std::vector<Stay> stays;
+  /// Encounters that are cancelled without a bill, or have the status or class of no stay.
+  std::vector<Stay> other_encounters;
   /// Invoices that were converted to Claims. Stay::claims points to them.
   std::deque<JsonNode> converted;
   std::deque<BundleEntry> converted_entries;

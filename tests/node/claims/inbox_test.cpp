@@ -166,6 +166,29 @@ TEST_CASE("a truncated file is one task, and holds no other stay", "[node][inbox
   CHECK(hospital.open_tasks().size() == 1);
 }
 
+TEST_CASE("an Encounter that takes a reported stay back is a task", "[node][inbox]") {
+  const auto [member, value] = GENERATE(table<std::string, json>(
+      {{"status", "entered-in-error"}, {"status", "unknown"}, {"class", {{"code", "AMB"}}}}));
+  const auto export_with = [&, &member = member, &value = value](const Bill& bill) {
+    json file = json::parse(Bill{.stay = "2", .invoice = "2", .day = "2025-11-03"}.text());
+    json other = json::parse(bill.text())["entry"][1];
+    other["resource"]["id"] = "e2";
+    other["resource"][member] = value;
+    file["entry"].push_back(other);
+    return file.dump();
+  };
+  Hospital hospital;
+  const Hash stay = as_subject(hospital.report({}).encounter);
+  for (const Bill& other : {Bill{.stay = "unreported"}, Bill{.day = "2025-10-01"}})
+    CHECK(hospital.send(export_with(other)).value().skipped.empty());
+  CHECK(hospital.open_tasks().empty());
+
+  CHECK(hospital.send(export_with({})).value().skipped.size() == 1);
+  REQUIRE(hospital.open_tasks().size() == 1);
+  CHECK(hospital.open_tasks()[0].label == Bill().stay);
+  CHECK(hospital.services().tasks.holds(Held::split, stay).value());
+}
+
 TEST_CASE("a fault that arises before the acceptance stops the bill again", "[node][inbox]") {
   Hospital hospital;
   hospital.report({});

@@ -1,6 +1,7 @@
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "claims/self_pay.h"
 #include "contracts/calendar.h"
@@ -17,6 +18,7 @@
 #include "node/claims/hospital/discharges/stay_persons.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/search_words.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/store/restores.h"
 #include "node/runtime/store/tables.h"
@@ -40,6 +42,18 @@ Result<void> wait_for_earlier_reports(Submitter& submitter, const Result<void>& 
   return fail(Errc::not_certified, "an earlier write of this node has no outcome yet");
 }
 
+/// Outpatient visits can have the numbers of stays, so the day of admission counts too.
+bool has_standing_bill(const Services& services, const std::string& number, std::uint32_t day) {
+  return std::ranges::any_of(or_throw(stays_with_number(services, number)), [&](const Hash& id) {
+    const auto stay = contracts::id_cast<EncounterId>(id);
+    const auto report = contracts::find_encounter(services.state(), stay);
+    if (!report || report->reporter != services.self || report->invoices.empty()) return false;
+    const std::vector<InboxEntry> entries = or_throw(stay_inbox(services, stay)).entries;
+    const auto has_day = [&](const InboxEntry& one) { return one.outline.admitted_day == day; };
+    return day == 0 || entries.empty() || std::ranges::any_of(entries, has_day);
+  });
+}
+
 fhir::FhirOptions fhir_options(const Services& services, const MessageOptions& sent,
                                std::uint32_t days_ahead) {
   const ledger::Genesis& genesis = services.genesis;
@@ -55,6 +69,7 @@ fhir::FhirOptions fhir_options(const Services& services, const MessageOptions& s
   out.may_skip_all = true;
   const auto own = contracts::find_institution(services.state(), services.self);
   out.may_sell = own && own->is(ledger::InstitutionKind::pharmacy);
+  out.is_reported = std::bind_front(has_standing_bill, std::cref(services));
   return out;
 }
 
