@@ -16,6 +16,7 @@
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/genesis_file.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/dashboard_tables.h"
 
@@ -34,6 +35,8 @@ struct Original {
   contracts::ClaimState claim;
   std::vector<Hash> ids;
   std::vector<ledger::KeyValue> rows;
+  Commitment decision;  ///< zeros for the claim in review
+  Bytes kept;           ///< its KeptDecision
 };
 
 const std::uint8_t* find(BytesView bytes, const Hash& id) {
@@ -46,8 +49,9 @@ Id copy_of(const Id& id, std::uint64_t number) {
   return id_cast<Id>(crypto::sha256({id.view(), encode(number)}));
 }
 
-Original read_original(const ledger::StateReader& state, const ClaimId& id) {
-  Original out{id, *contracts::find_claim(state, id), {}, {}};
+Original read_original(const ledger::StateReader& state, const node::LocalStore& local,
+                       const ClaimId& id) {
+  Original out{id, *contracts::find_claim(state, id), {}, {}, {}, {}};
   const contracts::ClaimState& claim = out.claim;
   const auto stay =
       *ledger::read_as<contracts::EncounterState>(state, keys::encounter(claim.encounter));
@@ -61,6 +65,11 @@ Original read_original(const ledger::StateReader& state, const ClaimId& id) {
              id_cast<Hash>(stay.care_subject->value),
              id_cast<Hash>(stay.invoices.front()),
              id_cast<Hash>(holder.grant)};
+  if (const auto decision = contracts::find_decision(state, id, 1)) {
+    out.decision = decision->decision;
+    out.kept = encode(*node::find_posted(local, state, id, 1));
+    out.ids.push_back(id_cast<Hash>(out.decision));
+  }
   ledger::for_each_row(state, {}, [&](ledger::KeyValue row) {
     if (std::ranges::none_of(out.ids, [&](const Hash& one) { return find(row.key, one); })) return;
     // Only the chain may write the heads of logs. These rows have their size.
@@ -70,22 +79,23 @@ Original read_original(const ledger::StateReader& state, const ClaimId& id) {
   return out;
 }
 
-void add_state(const Original& original, std::uint64_t number, ledger::ExecutedBlock& block) {
-  std::vector<ledger::KeyValue> rows = original.rows;
+Bytes with_new_ids(Bytes bytes, const Original& original, std::uint64_t number) {
   for (const Hash& id : original.ids) {
-    const Hash copy = copy_of(id, number);
-    for (ledger::KeyValue& row : rows) {
-      for (Bytes* bytes : {&row.key, &row.value}) {
-        while (const std::uint8_t* at = find(*bytes, id)) {
-          std::ranges::copy(copy.bytes, bytes->begin() + (at - bytes->data()));
-        }
-      }
+    while (const std::uint8_t* at = find(bytes, id)) {
+      std::ranges::copy(copy_of(id, number).bytes, bytes.begin() + (at - bytes.data()));
     }
   }
-  for (ledger::KeyValue& row : rows) block.writes[std::move(row.key)] = std::move(row.value);
+  return bytes;
 }
 
-/// The copies share the original's decision and its openings. Their files are empty.
+void add_state(const Original& original, std::uint64_t number, ledger::ExecutedBlock& block) {
+  for (const ledger::KeyValue& row : original.rows) {
+    block.writes[with_new_ids(row.key, original, number)] =
+        with_new_ids(row.value, original, number);
+  }
+}
+
+/// The copies share the original's amounts and their openings. Their files are empty.
 void add_local(const Original& original, std::uint64_t number, node::PaymentOrder order,
                const std::string& data, node::Changes& changes) {
   order.claim = copy_of(original.id, number);
@@ -95,6 +105,10 @@ void add_local(const Original& original, std::uint64_t number, node::PaymentOrde
     std::ofstream(data + "/vault/records/" + record + ending);
   }
   if (original.claim.phase == contracts::ClaimPhase::in_review) return;
+  const auto kept = *decode<node::KeptDecision>(with_new_ids(original.kept, original, number));
+  const Hash content = crypto::sha256(kept.file.content);
+  changes.put(node::kDecisions, content, kept);
+  changes.put(node::kDecisionsByCommitment, {copy_of(original.decision, number), content}, {});
   const Hash decision = order.instruction.decision = node::decision_id(order.claim, 1);
   order.ordered_at.value -= number + 1;
   changes.put(node::kPostedPayments, decision, order);
@@ -127,7 +141,7 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
   TRY(const auto payments, local->scan(node::kPostedPayments, std::nullopt, 1));
   std::vector<Original> originals;  // the case first
   ledger::for_each_row(chain->state(), keys::claims(), [&](const ledger::KeyValue& row) {
-    originals.push_back(read_original(chain->state(), keys::last_id<ClaimId>(row.key)));
+    originals.push_back(read_original(chain->state(), *local, keys::last_id<ClaimId>(row.key)));
   });
   if (originals.size() != 2 || payments.empty()) {
     return fail(Errc::bad_argument, "the node needs one paid claim and one in review");
