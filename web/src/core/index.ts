@@ -6,6 +6,7 @@ export * from './files';
 export * from './format';
 export * from './health';
 export * from './http';
+export * from './kept';
 export * from './key_worker';
 export * from './language';
 export * from './load';

@@ -20,3 +20,9 @@ export const link: typeof withQuery = (path, query) => withQuery(`#/${path}`, qu
 export function go(...target: Parameters<typeof link>) {
   location.hash = link(...target);
 }
+
+/** Back does not return to the address that is replaced. */
+export function replaceAddress(hash: string) {
+  history.replaceState(null, '', hash);
+  route.set(current());
+}
