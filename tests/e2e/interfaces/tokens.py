@@ -16,6 +16,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import network
 from support import operator_view
 from support import shifted_clock
+from support import tutorial_page
 from support.network import bundles, check
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -48,30 +49,63 @@ def refused(answer, words, status=401):
     check(answer[0] == status and words in answer[1]["message"], f"expected {status} '{words}': {answer}")
 
 
+def is_shortened(shown, answer):
+    """The manual leaves out fields, and writes "…" for an id."""
+    if isinstance(shown, dict):
+        return all(name in answer and is_shortened(value, answer[name]) for name, value in shown.items())
+    if isinstance(shown, list):
+        return len(shown) == len(answer) and all(map(is_shortened, shown, answer))
+    return bool(re.fullmatch("[0-9a-f]+", answer)) if shown == "…" else shown == answer
+
+
 def follow_manual(net):
-    """Runs the commands of the manual; returns the member that they enrol."""
-    manual = (ROOT / "docs" / "integrate" / "start.md").read_text(encoding="utf-8")
-    enrol, report = re.findall(r"```sh\n(.*?)```", manual, re.S)[1:3]
-    (net.root / "discharge.json").write_text(json.dumps(bundles.read("not_insured")), encoding="utf-8")
+    """Runs the commands of the manual and compares the answers that it shows; returns the member that they enrol."""
+    blocks = [text for _, text in tutorial_page.blocks(ROOT / "docs" / "integrate" / "start.md")]
+    prepare, enrol, certificate = blocks[:3]
+    preview, settle, leave, report = zip(blocks[3:11:2], blocks[4:11:2])
+    (net.root / "trial").symlink_to(net.directory)
+    (net.root / "examples").symlink_to(ROOT / "examples")
     profile = json.loads(net.profile(ADMIN).read_text())
     variables = {**os.environ, "PATH": f"{pathlib.Path(net.programs.cli).resolve().parent}:{os.environ['PATH']}", "no_proxy": "*",
-                 "BAOLIAN_PROFILE": str(net.profile(ADMIN)), "NODE": profile["api"].removeprefix("https://"), "RESPONSIBLE": profile["member"]}
+                 "examples": "examples", "NODE": profile["api"].removeprefix("https://"), "RESPONSIBLE": profile["member"]}
 
     def run(script):
-        done = subprocess.run(["sh", "-ec", script], cwd=net.root, env=variables, capture_output=True, text=True, timeout=180)
+        done = subprocess.run(["bash", "-ec", script], cwd=net.root, env=variables, capture_output=True, text=True, timeout=180)
         check(done.returncode == 0, f"{script}\n{done.stdout}{done.stderr}")
         return done.stdout
 
-    variables["TOKEN"] = re.search(r"(?m)^baolian_\w+$", run(enrol))[0]
-    fingerprint, answer = run(report).splitlines()
-    check(fingerprint.startswith(profile["fingerprint"]), fingerprint)
-    check(json.loads(answer)["discharges"][0]["outcome"] == "unfiled", answer)
+    def ask(request, shown):
+        answer = json.loads(run(request))
+        check(is_shortened(json.loads(shown), answer), f"{request}does not answer {shown}but {answer}")
+        return answer
+
+    tutorial = tutorial_page.Tutorial(ROOT / "docs" / "start.md", is_installed=True)
+    run("".join(commands for commands, _ in tutorial.steps[2:5]))  # from the network's start to the patient's consent
+    variables["TOKEN"] = re.search(r"(?m)^baolian_\w+$", run(prepare + enrol))[0]
+    check(run(certificate).startswith(profile["fingerprint"]), "the certificate has another fingerprint")
+    net.equal_roots()
+    ask(*preview)
+    variables["STAY"] = ask(*settle)["stay"]
+    ask(*leave)
+    check(ask(*leave).get("unchanged"), "the repeated payment was booked")
+    check(call(net, variables["TOKEN"], f"GET /v1/stays/{variables['STAY']}")[0] == 200, "the token cannot read the stay")
+    ask(*report)
     member = json.loads((net.root / "his.json").read_text())["member"]
     entries = net.cli("hospital-a-compliance", "audit", "staff")["entries"]
-    check([(one["member"], one["about"]) for one in entries if one["action"] == "token use"] == [(member, "POST /v1/discharges")], entries)
+    uses = [(one["member"], one["about"]) for one in entries if one["action"] == "token use"]
+    check(uses.count((member, "POST /v1/discharges")) == 1 and {user for user, _ in uses} == {member}, entries)
     net.cli(ADMIN, "token", "end", "his")
     refused(call(net, variables["TOKEN"], "POST /v1/discharges", {}), "was ended")
     return member
+
+
+def enrol_clinician(net):
+    """A system that may read records for a treatment."""
+    admin = [net.programs.cli, "--profile", net.profile(ADMIN), "member"]
+    responsible = json.loads(net.profile(ADMIN).read_text())["member"]
+    net.run(*admin, "new", "emr", "--role", "clinician", "--program", "EMR 1.0", "--responsible", responsible, cwd=net.root)
+    net.run(*admin, "enrol", "emr.request.json", cwd=net.root)
+    return json.loads((net.root / "emr.json").read_text())["member"]
 
 
 def check_wrong_requests(net, terms):
@@ -199,7 +233,7 @@ def test(make, options):
     network.wait_for("the node is ready", 60, lambda: net.status(NODE)["ready"])
     served = operator_view.ask(net, NODE, "/openapi.json")[1]
     check(served == json.loads((ROOT / "docs" / "openapi.json").read_bytes()), "/openapi.json is not docs/openapi.json")
-    member = follow_manual(net)
+    his, member = follow_manual(net), enrol_clinician(net)
     terms = {"member": member, "name": "住院系统", "routes": ["GET /v1/me"], "to": day(1), "networks": ["::1", "127.0.0.0/8"]}
 
     def new(**change):
@@ -209,7 +243,7 @@ def test(make, options):
 
     check_wrong_requests(net, terms)
     check_limits(net, new, member)
-    check_clients(net, member)
+    check_clients(net, his)
     check_restores(net, new)
     check_restored_code(net)
     token = new()["token"]
