@@ -63,6 +63,7 @@ story("the bureau begins with the city's dashboard, and narrows it to one insure
   await page.getByRole('link', { name: '四明健康保险' }).click();
   await page.locator('.head').getByText('四明健康保险').waitFor();
   const saved = readFileSync(await saveBy(page, 'Save as CSV'), 'utf8');
-  assert.match(saved, /^insurer,四明健康保险/m);
+  assert.match(saved, /^\uFEFFBy,Name,Persons insured,Stays,Claims,.*,Mean time to settle \(seconds\),/);
+  assert.match(saved, /^Insurer,四明健康保险,(\d*,){6}\d+\.\d,/m);
   assert.doesNotMatch(saved, /东海人寿保险/);
 });

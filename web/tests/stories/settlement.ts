@@ -112,7 +112,11 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   assert.ok(letters.every((one: Json) => one.letter !== 'waits'));
   assert.equal(new Set(letters.map((one: Json) => one.product_name_en)).size, 3);
 
-  await page.keyboard.press('/');
+  await menu(page, 'Settle a discharge');
+  await page.getByLabel('Select discharge files').waitFor({ state: 'attached' });
+  await selectBill(page, 311, person, [...items, ['自费药品', 3000, 'C']], FUNDS);
+  await heading(page, /This bill is reported already/);
+  assert.equal(await page.locator('.large-sum').count(), 0);
   await selectCopy(page, 311, person, items);
   await see(page, 'May be paid twice');
   await selectBill(page, 311, person, items, FUNDS);
@@ -134,6 +138,8 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await enterOn(page, /Record: CNY 600.00 paid back/);
   await page.getByText('Refunded or corrected').first().waitFor();
   await heading(page, /Nothing is open/);
+  await page.goBack();
+  await page.getByRole('button', { name: 'Open points', pressed: true }).waitFor();
 });
 
 story('an adjuster sees what was corrected, and signs a payout with an overpayment', async () => {
@@ -146,12 +152,12 @@ story('an adjuster sees what was corrected, and signs a payout with an overpayme
     ['自费材料', 9900, 'C'],
     ['抗肿瘤药品', 100, 'C', 'XL01EB'],
   ]);
-  await counter.getByLabel('Refund by').fill('0');
   expectError(counter, /409|422/);
   await press(counter, 'Correct the bill');
   await press(counter, 'The selected bill is right');
-  await heading(counter, /1 insurer has not agreed/);
+  await heading(counter, /Adjusters are reviewing 1 payout/);
   await row(counter, /decided earlier.*Manual review/).waitFor();
+  assert.equal(await counter.getByText('the patient pays this part first').count(), 0);
 
   const page = await signIn(ADJUSTER, `#/todo/${claim}`);
   await row(page, /自费材料.*30,000.00.*9,900.00.*−20,100.00/).waitFor();
@@ -267,6 +273,18 @@ story('a clerk previews, settles and corrects with calls of the national interfa
   await page.getByLabel('Paid by the patient in all').fill('25,200');
   await press(page, 'Record the receipt');
   await heading(page, /The patient gets CNY.800.00 back/);
+
+  await press(page, 'Reverse the bill');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Reverse/ })
+    .click();
+  await heading(page, /^Reversed. The patient gets CNY.25,200.00 back/);
+  await page.getByRole('link', { name: 'Journal' }).waitFor();
+  await check(page, 'reversed');
+  await page.evaluate('window.print = () => {}');
+  await press(page, 'Print the split');
+  assert.match((await page.locator('#printout').textContent()) ?? '', /Reversal of a settlement.*Stay9999992601.*Printed20/s);
 });
 
 story('an adjuster resumes the payouts after a restore', async () => {
@@ -289,7 +307,11 @@ story('a hospital confirms the money of a month, and a regulator does so for ano
   const page = await signIn(CLERK, '#/accounts');
   await row(page, /东海.*Due.*23,400.00/).click();
   await row(page, /00311.*16,400.00.*−2,400.00/).waitFor();
+  await page.goBack();
+  await row(page, /东海.*Due.*23,400.00/).click();
+  await row(page, /00311.*16,400.00/).waitFor();
   await check(page, 'account');
+  assert.match((await page.locator('main .only-print').first().textContent()) ?? '', /甬江第一医院 · Printed by .+ · 20\d\d-/);
   assert.match(readFileSync(await saveBy(page, 'Save as CSV'), 'utf8'), /,2,16400.00,-2400.00\r\n/);
   await press(page, 'Confirm the money');
   await page.getByLabel("The bank's reference").fill('BANK-0072');
@@ -297,6 +319,8 @@ story('a hospital confirms the money of a month, and a regulator does so for ano
   await page.getByLabel('Amount that arrived').fill('25,800');
   await press(page, 'Sign: the money');
   await page.getByRole('alert').waitFor();
+  await page.keyboard.press('Escape');
+  await press(page, 'Confirm the money');
   await page.getByLabel('Amount that arrived').fill('23,400');
   await press(page, 'Sign: the money');
   await see(page, /confirmed the money.*BANK-0072/);

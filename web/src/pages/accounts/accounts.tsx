@@ -10,17 +10,23 @@ import {
   dayTime,
   download,
   type GetAnswer,
-  money,
+  go,
+  link,
+  type PageProps,
   plainAmount,
+  useInAddress,
   useLoad,
   useReloadOn,
   wordFor,
 } from '../../core';
 import { type Column, Dialog, Head, Id, Loaded, Notice, Panel, PrintButton, Select, Table } from '../../ui';
+import { PrintedBy } from '../counter/documents';
+import { unbroken } from '../counter/shares';
+import { ShownOnce } from '../counter/shown_once';
 import { Button, openClaim } from '../desk/claim_list';
 import { allRows } from '../desk/model';
 import { OtherRegions, useRegionAccounts } from '../regions/accounts';
-import { Confirm, monthOptions } from './confirm';
+import { Confirm, monthOptions, months } from './confirm';
 import { stateWords, words } from './words';
 
 type Account = GetAnswer<'/v1/accounts'>['accounts'][number];
@@ -28,7 +34,7 @@ type Payout = GetAnswer<'/v1/accounts/{institution}/{month}'>['payouts'][number]
 
 const TONES: Record<string, string> = { due: 'warn', overdue: 'bad', settled: 'ok' };
 
-const keyOf = ({ institution, month, side }: Account) => institution + month + side;
+const keyOf = ({ institution, month, side }: Account) => `${month}.${side}.${institution}`;
 const sizeOf = ({ sum_fen }: Account) => Math.abs(sum_fen ?? 0);
 const stated = (fen: number | null) => (fen === null ? words.unknown : amount(fen));
 const State = ({ of }: { of: Account }) => <span class={`chip ${TONES[of.state] ?? ''}`}>{wordFor(stateWords, of.state)}</span>;
@@ -40,7 +46,7 @@ export const countToConfirm = async () => (await api.get('/v1/accounts')).accoun
 function titleOf(account: Account) {
   const { institution_name: name, sum_fen } = account;
   if (!sum_fen) return sum_fen === null ? words.sumUnknown(name) : words.noMoney(name);
-  return (account.we_receive ? words.paysUs : words.wePayThem)(name, money(sizeOf(account)));
+  return (account.we_receive ? words.paysUs : words.wePayThem)(name, unbroken(sizeOf(account)));
 }
 
 function NextStep({ account }: { account: Account }) {
@@ -119,7 +125,8 @@ function OneAccount({ account: live, onBack, onChange }: { account: Account; onB
   const rows = payouts.data?.rows;
   return (
     <div class="stack">
-      <div>
+      <PrintedBy />
+      <div class="no-print">
         <Button class="small" onClick={onBack}>
           ‹ {words.title}
         </Button>
@@ -156,17 +163,21 @@ function OneAccount({ account: live, onBack, onChange }: { account: Account; onB
   );
 }
 
-export function Accounts() {
-  const [month, setMonth] = useState('');
-  // Not in the address: Back or a reload would record the accesses again.
-  const [chosen, choose] = useState('');
+export function Accounts({ route }: PageProps) {
+  const [month, setMonth] = useInAddress<string>('month', '', months());
+  const [chosen] = route.parts;
   const accounts = useLoad(async () => (await api.get('/v1/accounts', { query: { month } })).accounts, [month]);
   useReloadOn(['account.', 'claim.decided'], accounts.reload);
   const otherRegions = useRegionAccounts(month);
   const open = accounts.data?.find((one) => keyOf(one) === chosen);
-  if (open) return <OneAccount key={chosen} account={open} onBack={() => choose('')} onChange={accounts.reload} />;
+  if (open)
+    return (
+      <ShownOnce key={chosen} list={link('accounts', { month })}>
+        <OneAccount account={open} onBack={() => go('accounts', { month })} onChange={accounts.reload} />
+      </ShownOnce>
+    );
   const unsettled = (receives: boolean) =>
-    money(
+    unbroken(
       (accounts.data ?? []).reduce((sum, one) => sum + (!one.settled_ms && one.we_receive === receives ? sizeOf(one) : 0), 0),
     );
   const sumIf = (receives: boolean) => (row: Account) =>
@@ -181,7 +192,7 @@ export function Accounts() {
           rows={accounts}
           rowKey={keyOf}
           empty={words.none}
-          onOpen={(row) => choose(keyOf(row))}
+          onOpen={(row) => go(`accounts/${keyOf(row)}`, { month })}
           columns={[
             { title: words.month, cell: (row) => row.month },
             { title: words.other, cell: (row) => <b>{row.institution_name}</b> },

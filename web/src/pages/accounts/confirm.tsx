@@ -1,8 +1,19 @@
 // The confirmation that a month's money has arrived.
 
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
-import { badInput, type Client, config, memberKey, normalized, notAfter, parseAmount, today, useWrite } from '../../core';
+import {
+  badInput,
+  type Client,
+  config,
+  forget,
+  memberKey,
+  normalized,
+  notAfter,
+  parseAmount,
+  today,
+  useKept,
+  useWrite,
+} from '../../core';
 import { Form, TextField, WriteButton, WriteState } from '../../ui';
 import { monthAfter } from '../desk/month_end';
 import { words } from './words';
@@ -10,15 +21,17 @@ import { words } from './words';
 const MONTHS_OFFERED = 60;
 
 /** The newest first. */
-export const monthOptions = () =>
-  Array.from({ length: MONTHS_OFFERED }, (_, back) => monthAfter(today().slice(0, 7), -back)).map((one) => [one, one] as const);
+export const months = () => Array.from({ length: MONTHS_OFFERED }, (_, back) => monthAfter(today().slice(0, 7), -back));
+export const monthOptions = () => months().map((one) => [one, one] as const);
 
 /** `receiver`: only for an officer who signs in its place. */
 type Props = { payer: string; receiver?: string; month: string; side?: string; onDone: () => void; children?: ComponentChildren };
 
 export function Confirm({ payer, receiver, month, side, onDone, children }: Props) {
-  const [reference, setReference] = useState('');
-  const [typed, setTyped] = useState('');
+  // An officer's dialog selects the account, which must not empty the other fields.
+  const kept = `account/${receiver === undefined ? `${payer}/${month}/${side}` : 'officer'}/`;
+  const [reference, setReference] = useKept(`${kept}reference`, '');
+  const [typed, setTyped] = useKept(`${kept}amount`, '');
   const write = useWrite();
   const confirm = async (client: Client) => {
     const amount_fen = parseAmount(typed);
@@ -37,6 +50,7 @@ export function Confirm({ payer, receiver, month, side, onDone, children }: Prop
       const { kind, content, cosignatures } = operation;
       await client.post('/v1/operations', { body: { request_id, kind, content, cosignatures: [...cosignatures, own] } });
     }
+    forget(kept);
     onDone();
   };
   return (

@@ -1,13 +1,13 @@
 // For bureau and regulator: how insurers answer at counters, and accounts that are not settled.
 
 import { useState } from 'preact/hooks';
-import { api, count, day, hasRole, isKind, today, useLoad, useReloadOn } from '../../core';
+import { api, count, day, hasRole, isKind, today, useInAddress, useLoad, useReloadOn } from '../../core';
 import { Dialog, ErrorNote, Head, Loaded, Notice, Panel, Select, Table } from '../../ui';
 import { gapWords } from '../audit/access_words';
 import { readPages, useInstitutions } from '../audit/parts';
 import { Button } from '../desk/claim_list';
 import { duration } from '../live/stays';
-import { Confirm, monthOptions } from './confirm';
+import { Confirm, monthOptions, months } from './confirm';
 import { words } from './words';
 
 type Named = { payer: string; receiver: string; month: string };
@@ -92,7 +92,7 @@ function OverdueAccounts() {
 }
 
 export function Supervision() {
-  const [month, setMonth] = useState(today().slice(0, 7));
+  const [month, setMonth] = useInAddress<string>('month', today().slice(0, 7), months());
   const times = useLoad(() => api.get('/v1/audit/counter', { query: { month } }), [month]);
   return (
     <div class="stack">

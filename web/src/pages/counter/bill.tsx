@@ -4,10 +4,12 @@ import type { ComponentChildren } from 'preact';
 import { amount, dayRange, inLanguage, type PostAnswer, wordFor } from '../../core';
 import { Head, Notice, Panel } from '../../ui';
 import { LargeSum } from '../person/parts';
+import { settleWords } from './settle_words';
 import { masked, NextPerson } from './visit';
 import { problemWords, words } from './words';
 
-export type Bill = PostAnswer<'/v1/stays/{id}/payers'>['bill'];
+/** `report`: of a selected file, how it relates to the reported bill. */
+export type Bill = PostAnswer<'/v1/stays/{id}/payers'>['bill'] & { report?: string };
 type Fault = PostAnswer<'/v1/counter/preview'>['faults'][number];
 export type Step = { name: string; note?: string; state?: 'done' | 'open' };
 
@@ -25,6 +27,7 @@ const PAID_TWICE = [
 const OUTDATED = ['earlier_version', 'order_unknown', 'invoice_reversed', 'interim_after_final', 'from_backup', 'bill_missing'];
 const WITH_AMOUNT = ['items_total_mismatch', 'payment_parts_mismatch', 'base_cost_item_added'];
 
+export const isRepeated = (bill?: Bill) => bill?.report === 'repeated';
 export const fundsOf = (bill: Bill) => bill.basic_pool_fen + bill.serious_illness_fen + bill.aid_fen;
 
 /** What the patient pays the hospital. */
@@ -140,19 +143,21 @@ export function BillHead({ title, bill, steps }: { title: ComponentChildren; bil
   return (
     <>
       <div class="counter-head">
-        <Head title={title}>
+        <Head title={isRepeated(bill) ? settleWords.repeated : title}>
           <NextPerson />
         </Head>
         {bill && <BillNames bill={bill} />}
       </div>
-      <ol class="counter-steps no-print">
-        {steps.map(({ name, note, state }) => (
-          <li key={name} data-state={state} aria-current={state === 'open' ? 'step' : undefined}>
-            <b>{name}</b>
-            <span class="small soft">{note}</span>
-          </li>
-        ))}
-      </ol>
+      {!isRepeated(bill) && (
+        <ol class="counter-steps no-print">
+          {steps.map(({ name, note, state }) => (
+            <li key={name} data-state={state} aria-current={state === 'open' ? 'step' : undefined}>
+              <b>{name}</b>
+              <span class="small soft">{note}</span>
+            </li>
+          ))}
+        </ol>
+      )}
     </>
   );
 }

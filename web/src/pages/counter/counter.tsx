@@ -1,6 +1,17 @@
 import type { ComponentType } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
-import { route as address, api, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
+import {
+  route as address,
+  api,
+  forget,
+  hasRole,
+  isKind,
+  link,
+  normalized,
+  type PageProps,
+  replaceAddress,
+  useLoad,
+} from '../../core';
 import { causeOf, Form, Head, Loaded, NodeText, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
 import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
@@ -11,11 +22,12 @@ import { ErasureTask } from '../erasure/request';
 import { InsuredIn, useHome } from '../regions/insured_in';
 import { Consents } from './consents';
 import { askCover, Cover } from './cover';
+import { PrintedBy } from './documents';
 import { Letters } from './letters';
 import { PhoneTask } from './phone';
-import { StayOnce } from './stay';
+import { listAddress, StayOnce } from './stay';
 import { StaysOf } from './stays';
-import { type ForPerson, type Home, hasWrongCheckDigit, masked, NextPerson, type Task, Visit } from './visit';
+import { type ForPerson, type Home, hasWrongCheckDigit, masked, NextPerson, OF_VISIT, type Task, Visit } from './visit';
 import { taskHints, taskWords, words } from './words';
 
 const CLEAR_MS = 120_000;
@@ -136,8 +148,9 @@ export function FindPerson({ route }: PageProps) {
 }
 
 /**
- * Clears after two minutes without use, and with "/" where the page has no search. A running write is waited for, and so is
- * a form in a dialog, because the patient reads and signs meanwhile. The console's lock ends that too.
+ * Clears after two minutes without use, with "/" where the page has no search, and with its own entry in the menu.
+ * A running write is waited for, and so is a form in a dialog, because the patient reads and signs meanwhile.
+ * The console's lock ends that too.
  */
 function useClearing(clear: (isIdle: boolean) => void) {
   useEffect(() => {
@@ -159,7 +172,12 @@ function useClearing(clear: (isIdle: boolean) => void) {
       event.preventDefault();
       clear(false);
     };
+    const followed = ({ target }: Event) => {
+      // From a stay, the link itself leads to the list.
+      if ((target as Element).closest('nav [aria-current]') && !address.value.parts.length && !isWriting()) clear(false);
+    };
     const listening = new AbortController();
+    addEventListener('click', followed, { signal: listening.signal });
     for (const type of ['keydown', 'pointerdown', 'change', 'wheel']) addEventListener(type, used, { signal: listening.signal });
     return () => {
       clearInterval(timer);
@@ -179,19 +197,24 @@ export const atCounter =
     const clear = (isIdle: boolean) => {
       setIdle(isIdle);
       homes.clear();
+      forget(OF_VISIT);
       const { page, parts, query } = address.value;
+      // Nobody asks an unattended counter for its open points.
+      const list = isIdle ? link(page) : listAddress();
       // Shown anew, a stay in the address would be one more access.
-      if (parts.length || query.has('claim')) return go(page);
-      if (query.has('region')) go(page);
+      if (parts.length || query.has('claim')) return location.assign(list);
+      replaceAddress(list);
       serve('');
       setRound((before) => before + 1);
     };
     useClearing(clear);
+    useEffect(() => () => forget(OF_VISIT), []);
     useEffect(() => address.subscribe(() => serve('')), []);
     return (
       <Visit.Provider value={{ serve, clear: () => clear(false), homes, wasIdle, firstTask, setFirstTask }}>
         <div class="counter stack">
           {number ? <Tasks key={number} person={{ value: number }} /> : <Start key={round} route={route} />}
+          <PrintedBy />
         </div>
       </Visit.Provider>
     );

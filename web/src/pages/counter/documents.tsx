@@ -1,6 +1,7 @@
 // What the counter prints for a patient to sign or to keep.
 
-import { config, dayRange, dayTime, defineWords, now, session } from '../../core';
+import { config, dayRange, dayTime, defineWords, now, session, useStore } from '../../core';
+import { printing } from '../../ui';
 import { LetterText, scopeText } from '../person/parts';
 import { words as personWords } from '../person/words';
 import type { Bill } from './bill';
@@ -72,6 +73,16 @@ const Heading = ({ title, rows }: { title: string; rows: Row[] }) => (
   </div>
 );
 
+/** On paper only: where, by whom and when it was printed. */
+export function PrintedBy() {
+  useStore(printing);
+  return (
+    <p class="small only-print">
+      {documentWords.issuedBy} {config.institution_name} · {documentWords.printedBy} {session.value?.name} · {dayTime(now())}
+    </p>
+  );
+}
+
 const Signatures = ({ of }: { of: string[] }) => (
   <div class="counter-signatures">
     {[...of, documentWords.date, documentWords.seal].map((name) => (
@@ -82,7 +93,7 @@ const Signatures = ({ of }: { of: string[] }) => (
 
 export const SettlementHeading = ({ split, bill }: { split: Split; bill: Bill }) => (
   <Heading
-    title={settleWords.slip}
+    title={split.reversed ? settleWords.reversalSlip : settleWords.slip}
     rows={[
       [documentWords.name, bill.patient_name],
       [words.personNumber, masked(bill.person)],
@@ -110,9 +121,7 @@ export function LetterSheet({ text }: { text: string }) {
         <h1 translate={false}>{text.slice(0, end)}</h1>
       </div>
       <LetterText text={text.slice(end)} />
-      <p class="small">
-        {documentWords.issuedBy} {config.institution_name} · {documentWords.printedBy} {session.value?.name} · {dayTime(now())}
-      </p>
+      <PrintedBy />
       <Signatures of={[documentWords.witness, documentWords.recipient]} />
     </div>
   );

@@ -1,6 +1,6 @@
 // Each message with bills that the node has stored, and what came of it.
 
-import { api, dayTime, defineWords, type GetAnswer, link, usePages, useReloadOn, wordFor } from '../../core';
+import { api, dayTime, defineWords, type GetAnswer, link, session, usePages, useReloadOn, wordFor } from '../../core';
 import { FirstRows, Head, Id, Panel, Table } from '../../ui';
 
 type Message = GetAnswer<'/v1/inbox'>['messages'][number];
@@ -47,6 +47,11 @@ const StaysOf = ({ stays }: Pick<Message, 'stays'>) => (
   </FirstRows>
 );
 
+function senderOf({ sender }: Message) {
+  if (sender === session.value?.member) return session.value.name;
+  return /^0+$/.test(sender) ? '–' : <Id of={sender} plain />;
+}
+
 export function Inbox() {
   const messages = usePages(async (query) => {
     const answer = await api.get('/v1/inbox', { query });
@@ -64,7 +69,7 @@ export function Inbox() {
           columns={[
             { title: inboxWords.arrived, cell: (row) => dayTime(row.arrived_ms) },
             { title: inboxWords.message, cell: (row) => <Id of={row.id} plain /> },
-            { title: inboxWords.sender, cell: (row) => <Id of={row.sender} plain /> },
+            { title: inboxWords.sender, cell: senderOf },
             { title: inboxWords.route, cell: (row) => wordFor(routeWords, row.route) },
             {
               title: inboxWords.stays,

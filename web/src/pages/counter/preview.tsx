@@ -4,9 +4,8 @@ import { amount, type Client, type Load, type PostAnswer, type Write, withQuery 
 import { ErrorNote, Form, WriteButton } from '../../ui';
 import { LargeSum } from '../person/parts';
 import { regionWords } from '../regions/words';
-import { AmountDue, type Bill, fundsOf } from './bill';
+import { AmountDue, type Bill, fundsOf, isRepeated } from './bill';
 import { CoverButton } from './cover';
-import { useRefund } from './refund';
 import { settleWords } from './settle_words';
 import { isAgreed, type Preview } from './split';
 import type { Home } from './visit';
@@ -32,6 +31,7 @@ export async function sendFile(client: Client, target: string, body?: Content) {
 
 /** Of one bill only: several may be those of different persons, or copies and corrections of each other. */
 export function PatientsShare({ bill, preview }: { bill: Bill; preview?: Preview }) {
+  if (isRepeated(bill)) return <p>{settleWords.repeatedAdvice}</p>;
   return (
     <div>
       {preview ? <LargeSum fen={preview.patient_pays_fen} /> : <AmountDue bill={bill} />}
@@ -83,15 +83,11 @@ type SettleProps = {
 
 /** It names no version of the bill: whoever selects a file here has not seen the reported one. */
 export function Settle({ content, home, isCorrection, hasFaults, write, onSettled }: SettleProps) {
-  const { send, field } = useRefund();
-  const settle = (client: Client) =>
-    send(async (refund, isConfirmed) => {
-      const query = { wait_ms: home ? HOME_WAIT_MS : WAIT_MS, refund, confirm_refund: isConfirmed ? 1 : undefined, ...home };
-      onSettled(await sendFile(client, withQuery('/v1/counter/settle', query), content));
-    });
+  const query = { wait_ms: home ? HOME_WAIT_MS : WAIT_MS, ...home };
+  const settle = (client: Client) => sendFile(client, withQuery('/v1/counter/settle', query), content).then(onSettled);
   return (
     <Form onSubmit={() => write.run(settle)}>
-      {isCorrection && field}
+      {isCorrection && <p class="small soft">{settleWords.moneyFollows}</p>}
       {hasFaults && <p class="small soft">{settleWords.faultsAdvice}</p>}
       <WriteButton write={write} class={hasFaults ? '' : 'main'}>
         {isCorrection ? settleWords.correct : settleWords.settle}

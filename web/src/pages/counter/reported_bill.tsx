@@ -7,7 +7,6 @@ import { Facts, FileButton, factWords, Head, Loaded, Panel, todoWords } from '..
 import { type Bill, BillNames } from './bill';
 import { FILE_MIB_MAX } from './papers';
 import { sendFile, WAIT_MS } from './preview';
-import { useRefund } from './refund';
 import { settleWords } from './settle_words';
 import type { Split } from './split';
 import { maySettle } from './stay';
@@ -80,19 +79,12 @@ async function billOfStay(file: File, { number }: Split) {
 export function ReplaceBill({ split, onDone }: { split: Split; onDone: () => void }) {
   const [file, setFile] = useState<File>();
   const selected = useLoad(file ? () => billOfStay(file, split) : null, [file]);
-  const refund = useRefund();
-  const replace = (client: Client) =>
-    refund.send(async (fen, isConfirmed) => {
-      if (!selected.data) throw badInput(settleWords.notThisStay(split.number));
-      const query = {
-        bill_version: split.bill_version,
-        wait_ms: WAIT_MS,
-        refund: fen,
-        confirm_refund: isConfirmed ? 1 : undefined,
-      };
-      await sendFile(client, withQuery('/v1/counter/settle', query), selected.data.content);
-      onDone();
-    });
+  const replace = async (client: Client) => {
+    if (!selected.data) throw badInput(settleWords.notThisStay(split.number));
+    const query = { bill_version: split.bill_version, wait_ms: WAIT_MS };
+    await sendFile(client, withQuery('/v1/counter/settle', query), selected.data.content);
+    onDone();
+  };
   return (
     <FormAction
       label={settleWords.replace}
@@ -105,7 +97,7 @@ export function ReplaceBill({ split, onDone }: { split: Split; onDone: () => voi
       <ReportedBill split={split} selected={selected.data?.bill} />
       <Loaded of={selected}>{({ bill }) => <BillNames bill={bill} />}</Loaded>
       <FileButton label={settleWords.selectBill} onFile={setFile} />
-      {refund.field}
+      <p class="small soft">{settleWords.moneyFollows}</p>
     </FormAction>
   );
 }

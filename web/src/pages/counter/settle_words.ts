@@ -75,11 +75,18 @@ export const settleWords = defineWords({
   reportOnly: ['仅上报，赔款付给患者', 'Only report: insurers pay the patient'],
   correct: ['更正账单', 'Correct the bill'],
   corrected: ['账单已更正，保险公司重新核定。', 'The bill was corrected. Insurers decide again.'],
-  refund: ['本院实际退费（选填）', 'Refund by this institution (optional)'],
-  refundHint: [
-    '留空即按已登记的收款计算。只是报错了、并未多收时，填 0；保险公司已与本院直接结算的，请留空。',
-    'Empty: it follows from the recorded payment. Type 0 if only the report was wrong and the money was never taken. Leave it empty if an insurer settled with this institution.',
+  moneyFollows: [
+    '应退或应补的金额在下一步显示，届时再登记。',
+    'The next step shows what the patient gets back or adds. Record the money there.',
   ],
+  repeated: ['这份账单已经上报过', 'This bill is reported already'],
+  repeatedAdvice: [
+    '请勿再次收款。已收和应收金额以这次就诊的结算页为准，继续办理即可查看。',
+    'Do not collect it again. Go on to see what is paid and what is still due.',
+  ],
+  ofReversed: (state: string) => [`已冲红：${state}`, `Reversed. ${state}`],
+  reversalSlip: ['一站式结算冲红单', 'Reversal of a settlement'],
+  inReview: (n: number) => [`${n} 笔赔款正在人工审核`, `Adjusters are reviewing ${plural(n, 'payout')}`],
   reverse: ['整单冲红', 'Reverse the bill'],
   confirmReverse: (number: string) => [`冲红 ${number}`, `Reverse ${number}`],
   wrongPerson: [
@@ -114,7 +121,6 @@ export const settleWords = defineWords({
     '另有保单缺少授权书。患者离院前签署，这家保险公司也能当场赔付。',
     'A further policy lacks a consent. If the patient signs before leaving, that insurer pays here too.',
   ],
-  earlierPayout: ['金额是按原账单的赔付', 'The amount is the payout for the earlier bill'],
   earlierDecision: ['此前核定的金额，可能变动', 'The amount was decided earlier and can change'],
   canRise: (sum: string) => [`尚未确定，最多可能增至 ${sum}`, `Not final yet. It can rise to ${sum}`],
   depositAdvice: (sum: string) => [
@@ -184,10 +190,6 @@ export const settleWords = defineWords({
   paidByWrongPerson: ['被记错的参保人累计实付', 'Paid by the wrongly named person'],
   recordReceipt: ['登记实收金额', 'Record the receipt'],
   correctReceipt: ['更正实收金额', 'Correct the receipt'],
-  partialRefund: [
-    '退费（含保险公司部分）少于账单减少额；已核对，差额确实从未收取',
-    "The refund, with the insurers' part, is below the fall of the bill. I have checked that the rest was never paid",
-  ],
   laterByBank: (names: string) => [
     `${names}以后赔付的钱，直接汇到患者的银行卡。`,
     `What ${names} pays later goes to the patient by bank.`,

@@ -27,11 +27,11 @@ import { CoverButton } from './cover';
 import { LetterSheet, SettlementFoot, SettlementHeading } from './documents';
 import { EnterClasses } from './papers';
 import { needsReceipt, Receipt, type RecordReceipt, useReceipt } from './receipt';
-import { Reverse } from './refund';
 import { ReplaceBill } from './reported_bill';
+import { Reverse } from './reverse';
 import { settleWords } from './settle_words';
 import { Bar, PayerTable, unbroken } from './shares';
-import { advancesOf, isAgreed, type Preview, type Split, splitShares, withPreview } from './split';
+import { advancesOf, isAgreed, isInReview, type Preview, type Split, splitShares, withPreview } from './split';
 import { awaitsTwoPersons, TwoReceipts } from './two_persons';
 import { useFocusOnMain, Visit } from './visit';
 import { words } from './words';
@@ -54,6 +54,7 @@ function headline(split: Split): string {
   if (split.file_refused) return settleWords.checkBill;
   const missing = missingOf(split).length;
   if (awaitsTwoPersons(split) && !missing && !officeDelay(split)) return settleWords.twoPersons;
+  if (missing && missingOf(split).every(isInReview) && !officeDelay(split)) return settleWords.inReview(missing);
   if (!split.complete) return officeDelay(split) || (missing ? settleWords.missing(missing) : settleWords.notFinal);
   if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter && due >= 0) return settleWords.patientPays(unbroken(due));
@@ -68,7 +69,7 @@ function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
   const paid = split.paid_is_assumed ? settleWords.noReceipt : settleWords.paidSoFar(amount(split.paid_fen));
   const next = (isNext: boolean) => (isNext ? 'open' : undefined);
   return [
-    { name: words.billCheck, note: words.faultCount(faultsOf(bill).length), state: 'done' },
+    { name: words.billCheck, note: split.reversed ? '' : words.faultCount(faultsOf(bill).length), state: 'done' },
     { name: settleWords.settle, note: settleWords.version(split.bill_version), state: 'done' },
     {
       name: settleWords.insurers,
@@ -287,30 +288,36 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
   const showsDue = !isUnknown && !split.paid_is_assumed && !(officeDelay(split) && split.due_now_fen === 0);
   const isDue = !isUnknown && (split.at_counter || split.due_now_fen !== 0);
   const waiting = split.payers.filter(({ state }) => state === 'needs_paper').map(({ claim }) => claim);
+  const actions = <BillActions key={split.bill_version} split={split} onDone={reload} />;
   // While an insurer is missing, Enter must not let the patient go.
   useFocusOnMain((split.complete || !isDue) && `${isDue}`);
   return (
     <>
-      <BillHead title={headline(split)} bill={bill} steps={stepsOf({ split, bill }, isPrinted)} />
+      <BillHead
+        title={split.reversed ? settleWords.ofReversed(headline(split)) : headline(split)}
+        bill={bill}
+        steps={stepsOf({ split, bill }, isPrinted)}
+      />
       <HomeNotice split={split} reload={reload} />
       {remark && (
         <Notice>
           <NodeText of={remark} />
         </Notice>
       )}
-      {split.reversed && <Notice>{settleWords.reversed}</Notice>}
+      {split.reversed && <Notice tone="warn">{settleWords.reversed}</Notice>}
       {split.interim && <Notice>{settleWords.interim}</Notice>}
       {split.equal_ranks && <Notice tone="warn">{settleWords.equalRanks}</Notice>}
       {split.premium_pending && <Notice tone="warn">{settleWords.lacksPremium}</Notice>}
       {split.consent_missing && <MissingConsent split={split} bill={bill} />}
+      {split.total === 0 && actions}
       <div class="counter-columns">
-        <Bar {...sharesOf(split)} aside={<BillActions key={split.bill_version} split={split} onDone={reload} />} />
+        <Bar {...sharesOf(split)} aside={actions} />
         <div class="stack">
           <PayerTable bill={bill} {...sharesOf(split)} />
           {waiting.length > 0 && !isExported(split) && bill.items_without_class.length > 0 && (
             <EnterClasses items={bill.items_without_class} claims={waiting} />
           )}
-          <Faults bill={bill} isDecided={split.complete && split.payers.length > 0} />
+          {!split.reversed && <Faults bill={bill} isDecided={split.complete && split.payers.length > 0} />}
         </div>
         <Panel title={showsDue ? dueTitle(split) : settleWords.payment} padded>
           <div>
@@ -348,7 +355,7 @@ export function Settlement({ id, bill: sent, preview, remark }: { id: string; bi
     const bill = bills.get(split.bill_version) ?? first ?? (await read());
     bills.set(split.bill_version, bill);
     // A file that repeats the bill can spell the name otherwise.
-    return { split: withPreview(split, preview), bill: { ...bill, patient_name: split.patient_name ?? '' } };
+    return { split: withPreview(split, preview), bill: { ...bill, patient_name: split.patient_name ?? '', report: undefined } };
   }, [id]);
   const asksOffice = load.data && isExported(load.data.split);
   useFeed((events) => !asksOffice && events.some(({ stay }) => stay === load.data?.split.stay) && load.reload());

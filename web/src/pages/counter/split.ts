@@ -15,12 +15,14 @@ export type Preview = PostAnswer<'/v1/counter/preview'>;
 type Payer = Preview['payers'][number] | Split['payers'][number];
 
 export const isAgreed = ({ state }: { state: string }) => state === 'agreed';
+/** Its payout stands meanwhile, so the patient advances nothing. */
+export const isInReview = ({ state, pays_fen }: Payer) => state === 'person_decides' && pays_fen !== null;
 export const productOf = (one: { product_name: string; product_name_en: string }) =>
   inLanguage([one.product_name, one.product_name_en || one.product_name]);
 export const adviceFor = (state: string) => (state in payerAdvice ? wordFor(payerAdvice, state) : '');
 
 function shareOf(payer: Payer, at: number, remarks: (string | false)[] = []): Share {
-  const reason = inLanguage([payer.reason_zh ?? '', payer.reason ?? '']) || adviceFor(payer.state);
+  const reason = inLanguage([payer.reason_zh ?? '', payer.reason ?? '']) || (isInReview(payer) ? '' : adviceFor(payer.state));
   return {
     name: payer.insurer_name,
     fen: payer.pays_fen ?? undefined,
@@ -55,9 +57,7 @@ export function splitShares(split: Split): Share[] {
   const shares = split.payers.map((one, at) => {
     const { kept_fen: kept, untransferred_fen: untransferred = 0 } = one;
     const share = shareOf(one, at, [
-      !isAgreed(one) &&
-        one.pays_fen !== null &&
-        (one.granted_fen == null ? settleWords.earlierPayout : settleWords.earlierDecision),
+      !isAgreed(one) && one.pays_fen !== null && settleWords.earlierDecision,
       one.difference_fen !== 0 && settleWords.difference(signed(one.difference_fen)),
       one.by_bank_fen > 0 && (one.granted_fen == null ? settleWords.byBank : settleWords.byBankInAll)(amount(one.by_bank_fen)),
       one.granted_fen != null && one.granted_fen !== one.pays_fen && settleWords.granted(amount(one.granted_fen)),

@@ -1,6 +1,6 @@
 // What came of a reported stay, and who bears its bill.
 
-import { useContext, useLayoutEffect, useState } from 'preact/hooks';
+import { useContext } from 'preact/hooks';
 import {
   amount,
   api,
@@ -25,8 +25,10 @@ import { progressWords } from '../person/words';
 import { regionWords } from '../regions/words';
 import { AmountDue, BillHead, Faults, faultsOf, fundsOf, NoStay, type Step } from './bill';
 import { EnterClasses } from './papers';
+import { settleWords } from './settle_words';
 import { Settlement } from './settlement';
 import { Bar, PayerTable, type Share, sumsOf, unbroken } from './shares';
+import { ShownOnce } from './shown_once';
 import { Visit } from './visit';
 import { outcomeWords, waitWords, words } from './words';
 
@@ -54,6 +56,7 @@ export const withdrawnFrom = ({ withdrawn_from, claims }: Progress) =>
 
 function headline(stay: Payers): string {
   const { claims, outcome } = stay;
+  if (stay.reversed) return settleWords.reversed;
   if (stay.sent_to != null) return regionWords.sentTo(stay.sent_to);
   if (claims.length === 0) {
     if (withdrawnFrom(stay).length > 0) return words.withdrawn;
@@ -208,12 +211,14 @@ async function afterPrograms(id: string): Promise<Progress> {
   }
 }
 
-/** A stay in the address is shown once. Back, a reload or unlocking would show its bill to the next person and record an access. */
-export function StayOnce({ id }: { id: string }) {
-  const [wasShown] = useState(history.state === 'shown');
-  useLayoutEffect(() => (wasShown ? location.replace(link(route.value.page)) : history.replaceState('shown', '')), []);
-  return wasShown ? null : <Stay id={id} />;
-}
+/** The page without its stay, but with the list's tab. */
+export const listAddress = () => link(route.value.page, { state: route.value.query.get('state') ?? '' });
+
+export const StayOnce = ({ id }: { id: string }) => (
+  <ShownOnce list={listAddress()}>
+    <Stay id={id} />
+  </ShownOnce>
+);
 
 function Reported({ id, remark }: { id: string; remark?: string }) {
   const progress = useLoad(() => afterPrograms(id), [id]);

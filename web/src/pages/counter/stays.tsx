@@ -1,4 +1,3 @@
-import { useState } from 'preact/hooks';
 import {
   amount,
   api,
@@ -10,7 +9,10 @@ import {
   type Load,
   listed,
   type PageProps,
+  route,
   shortId,
+  useInAddress,
+  useKept,
   useLoad,
   usePages,
   useReloadOn,
@@ -23,10 +25,12 @@ import { documentWords } from './documents';
 import { payerWords, settleWords } from './settle_words';
 import { isAgreed } from './split';
 import { maySettle, StayOnce, waitText, withdrawnFrom } from './stay';
-import type { ForPerson } from './visit';
+import { type ForPerson, OF_VISIT } from './visit';
 import { outcomeWords, words } from './words';
 
 type Row = GetAnswer<'/v1/stays/{id}'> & { codeHolds?: boolean };
+
+const openStay = (row: Row) => go(`stays/${row.id}`, { state: route.value.query.get('state') ?? '' });
 
 const stayCell = (row: Row) => (
   <>
@@ -34,7 +38,7 @@ const stayCell = (row: Row) => (
   </>
 );
 
-const TONES: Record<string, string> = { filed: 'ok', invited: 'warn', rejected: 'bad' };
+const TONES: Record<string, string> = { filed: 'ok', invited: 'warn', rejected: 'bad', reversed: 'bad' };
 export const Outcome = ({ of }: { of: string }) => <span class={`chip ${TONES[of] ?? ''}`}>{wordFor(outcomeWords, of)}</span>;
 
 function resultOf({ erased, reversed, sent_to, outcome }: Row) {
@@ -50,7 +54,7 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
         rows={rows}
         rowKey={(row) => row.id}
         empty={empty}
-        onOpen={(row) => go(`stays/${row.id}`)}
+        onOpen={openStay}
         columns={[
           { title: words.stayNumber, cell: stayCell },
           { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
@@ -78,6 +82,7 @@ function openPoints(row: Row) {
   const { at_counter, consent_missing, payers = [], due_now_fen: due = 0 } = row;
   return [
     row.erased && words.billErased,
+    row.reversed && <Outcome of="reversed" />,
     at_counter && settleWords.stillHere,
     officeDelay(row),
     row.region?.state === 'rejected' && regionNote(row),
@@ -107,7 +112,7 @@ function OpenStays({ rows }: { rows: Load<Row[]> }) {
         rows={rows}
         rowKey={(row) => row.id}
         empty={settleWords.noOpen}
-        onOpen={(row) => go(`stays/${row.id}`)}
+        onOpen={openStay}
         columns={[
           { title: words.stayNumber, cell: stayCell },
           { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
@@ -158,8 +163,8 @@ async function search(text: string): Promise<Row[]> {
 }
 
 function List() {
-  const [state, setState] = useState<'' | 'waiting' | 'open'>('');
-  const [text, setText] = useState('');
+  const [state, setState] = useInAddress<string>('state', '', maySettle() ? ['waiting', 'open'] : ['waiting']);
+  const [text, setText] = useKept(`${OF_VISIT}search`, '');
   const rows = usePages(
     async (page) => {
       if (text) return { rows: await search(text) };
@@ -199,8 +204,7 @@ function List() {
   );
 }
 
-export const Stays = ({
-  route: {
-    parts: [id],
-  },
-}: PageProps) => (id ? <StayOnce key={id} id={id} /> : <List />);
+export function Stays({ route: { parts } }: PageProps) {
+  const [id] = parts;
+  return id ? <StayOnce key={id} id={id} /> : <List />;
+}

@@ -23,6 +23,9 @@ export const Visit = createContext({
   homes: new Map<string, Home | undefined>(),
 });
 
+/** Begins the name of each kept text that ends with the visit. */
+export const OF_VISIT = 'counter/';
+
 /** The next person in the queue can see the screen. */
 export const masked = (number: string) =>
   (number.length > 14 ? number.slice(0, 6) : '').padEnd(number.length - 4, '*') + number.slice(-4);

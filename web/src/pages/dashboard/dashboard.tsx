@@ -1,5 +1,19 @@
 import { useEffect, useState } from 'preact/hooks';
-import { api, count, download, fits, go, isKind, link, normalized, type PageProps, readiness, today, useLoad } from '../../core';
+import {
+  api,
+  count,
+  download,
+  fits,
+  go,
+  isKind,
+  link,
+  normalized,
+  type PageProps,
+  readiness,
+  today,
+  useKept,
+  useLoad,
+} from '../../core';
 import { type Column, Head, Loaded, Notice, Panel, Select, Table, TextField } from '../../ui';
 import { type Answer, csvOf, type Figure, figuresFor, gapsOf, noteOf, numberOf, payoutNote, type Row, textOf } from './figures';
 import { words } from './words';
@@ -124,8 +138,8 @@ function Period({ all: { from, to }, query }: { all: Answer; query: Query }) {
 }
 
 function Figures({ all, query }: { all: Answer; query: Query }) {
-  const [order, setOrder] = useState('');
-  const [search, setSearch] = useState('');
+  const [order, setOrder] = useKept('dashboard/order', '');
+  const [search, setSearch] = useKept('dashboard/search', '');
   const figures = figuresFor(all.hospital_name !== null, all.insurer_name !== null);
   const orders = figures.flatMap((one): [string, string][] => [
     [`-${one}`, words.highest(words[one])],

@@ -1,6 +1,6 @@
 // The figures of a row, as numbers and as texts. What the node does not know never becomes 0.
 
-import { count, csvText, dayTime, type GetAnswer, listed, money, plainAmount } from '../../core';
+import { count, csvText, currency, dayTime, type GetAnswer, listed, money, plainAmount } from '../../core';
 import { duration } from '../live/stays';
 import { words } from './words';
 
@@ -72,30 +72,33 @@ export const gapsOf = (all: Answer) =>
     all.unread_until === null ? '' : words.unread(all.unread_until),
   ].filter(Boolean);
 
-/** The columns of `baolian dashboard --csv`. */
+type CsvColumn = [title: string, cell: (row: Row) => string | number];
+
+/** For a spreadsheet: the headings name the unit, and an unknown figure is an empty cell. */
 export function csvOf(all: Answer): string {
-  const counts = [
-    'insured',
-    'stays',
-    'claims',
-    'automatic',
-    'at_counter',
-    'paid',
-    'mean_payment_ms',
-    'overdue',
-    'refused',
-  ] as const;
-  const lines = (by: string, rows: Row[]) =>
-    rows.map((row) => {
-      const fen = numberOf(row, 'payouts');
-      const payouts = fen === null ? ['', row.payouts ? textOf(row, 'payouts') : ''] : [plainAmount(fen), payoutNote(row)];
-      return [by, row.name, ...counts.map((one) => row[one] ?? ''), ...payouts, gapsOf(all).join(' ')];
-    });
+  const known = (value: number | null, shown: (value: number) => string) => (value === null ? '' : shown(value));
+  const counted = (title: string, name: 'paid' | Exclude<Figure, 'payouts'>): CsvColumn => [title, (row) => row[name] ?? ''];
+  const columns: CsvColumn[] = [
+    [words.name, (row) => (row === all.total ? `${all.from} – ${all.to}` : row.name)],
+    counted(words.insured, 'insured'),
+    counted(words.stays, 'stays'),
+    counted(words.claims, 'claims'),
+    counted(words.automaticClaims, 'automatic'),
+    counted(words.counterClaims, 'at_counter'),
+    counted(words.settledClaims, 'paid'),
+    [words.withUnit(words.mean_payment_ms, words.seconds), (row) => known(row.mean_payment_ms, (ms) => (ms / 1000).toFixed(1))],
+    counted(words.overdue, 'overdue'),
+    counted(words.refused, 'refused'),
+    [words.withUnit(words.payouts, currency()), (row) => known(numberOf(row, 'payouts'), plainAmount)],
+    [words.aboutPayouts, (row) => (row.payouts && row.payouts.published_fen === null ? textOf(row, 'payouts') : payoutNote(row))],
+    [words.gaps, () => gapsOf(all).join(' ')],
+  ];
+  const lines = (by: string, rows: Row[]) => rows.map((row) => [by, ...columns.map(([, cell]) => cell(row))]);
   return csvText([
-    ['by', 'name', ...counts, 'published', 'payouts_note', 'incomplete'],
-    ...lines('total', [all.total]),
-    ...lines('month', all.months),
-    ...lines('insurer', all.insurers),
-    ...lines('hospital', all.hospitals),
+    [words.by, ...columns.map(([title]) => title)],
+    ...lines(words.total, [all.total]),
+    ...lines(words.month, all.months),
+    ...lines(words.insurer, all.insurers),
+    ...lines(words.hospital, all.hospitals),
   ]);
 }

@@ -36,6 +36,17 @@ export const words = defineWords({
   overdue: ['当前逾期理赔', 'Claims overdue now'],
   refused: ['被拒调阅次数', 'Refused accesses'],
 
+  by: ['统计维度', 'By'],
+  name: ['名称', 'Name'],
+  total: ['合计', 'Total'],
+  automaticClaims: ['自动审核件数', 'Claims decided without a person'],
+  counterClaims: ['一站式结算件数', 'Claims settled at the counter'],
+  settledClaims: ['已结算件数', 'Claims settled'],
+  seconds: ['秒', 'seconds'],
+  withUnit: (figure: string, unit: string) => [`${figure}（${unit}）`, `${figure} (${unit})`],
+  aboutPayouts: ['赔付说明', 'About the payouts'],
+  gaps: ['数据缺漏', 'Gaps in the figures'],
+
   perPolicy: ['期末数，按有效保单计', 'at the end of the period, one for each policy'],
   ofClaims: (part: number, all: number) => [`${count(all)} 件中 ${count(part)} 件`, `${count(part)} of ${count(all)} claims`],
   withZero: ['，含无赔款的理赔', ', including those that pay nothing'],

@@ -1,7 +1,18 @@
 // Notices that no adapter has delivered. A clerk prints them, and then records the delivery.
 
 import { useState } from 'preact/hooks';
-import { api, dayTime, type GetAnswer, hasRole, type PostBody, useLoad, usePages, useWrite, wordFor } from '../../core';
+import {
+  api,
+  dayTime,
+  type GetAnswer,
+  hasRole,
+  type PostBody,
+  useInAddress,
+  useLoad,
+  usePages,
+  useWrite,
+  wordFor,
+} from '../../core';
 import {
   common,
   Dialog,
@@ -17,6 +28,7 @@ import {
   WriteButton,
   WriteState,
 } from '../../ui';
+import { PrintedBy } from '../counter/documents';
 import { kindWords, words } from './words';
 
 const POSTED_AT_ONCE = 100;
@@ -35,6 +47,7 @@ function Delivery({ chosen, onClose }: { chosen: Chosen; onClose: () => void }) 
       <section key={notice} class={look}>
         <b>{words.to(recipient)}</b>
         <p translate={false}>{text}</p>
+        <PrintedBy />
       </section>
     ));
   const record = () =>
@@ -71,7 +84,7 @@ function Delivery({ chosen, onClose }: { chosen: Chosen; onClose: () => void }) 
 }
 
 export function Notices() {
-  const [kind, setKind] = useState('');
+  const [kind, setKind] = useInAddress<string>('kind', '', Object.keys(kindWords));
   const [person, setPerson] = useState('');
   const [chosen, setChosen] = useState<Chosen>();
   const waiting = usePages(

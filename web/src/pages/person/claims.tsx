@@ -7,7 +7,6 @@ import {
   type GetAnswer,
   language,
   link,
-  money,
   type PostAnswer,
   shortId,
   timeOfDay,
@@ -15,6 +14,7 @@ import {
   wordFor,
 } from '../../core';
 import { claimStateWords, Empty, Loaded, Notice, Tabs } from '../../ui';
+import { unbroken } from '../counter/shares';
 import { useCurrent } from './current';
 import { my } from './own_key';
 import { canReview, canWithdraw, LargeSum, LetterText } from './parts';
@@ -197,7 +197,7 @@ function usePayouts(claims: Claim[]) {
     return (
       fen !== undefined && (
         <p class="strong">
-          {words.payout} {money(fen)}
+          {words.payout} {unbroken(fen)}
         </p>
       )
     );

@@ -9,7 +9,9 @@ export function OwnNotices({ of }: { of: Load<GetAnswer<'/v1/my/notices'>> }) {
   const notices = of.data?.notices ?? [];
   if (notices.length === 0) return null;
   const confirm = () =>
-    write.run(() => my.post('/v1/my/notices/confirm', { body: { notices: notices.map((one) => one.notice) } }).then(of.reload));
+    write.run((client) =>
+      client.post('/v1/my/notices/confirm', { body: { notices: notices.map((one) => one.notice) } }).then(of.reload),
+    );
   return (
     <>
       <ul class="my-list">

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
-import { day, type GetAnswer, inLanguage, money, shortId, useWrite } from '../../core';
+import { day, type GetAnswer, inLanguage, shortId, useWrite } from '../../core';
 import { common, Dialog, Empty, Loaded, WriteButton, WriteState } from '../../ui';
+import { unbroken } from '../counter/shares';
 import { PolicyState } from '../products/policy_list';
 import { useCurrent } from './current';
 import { my, sendConsent } from './own_key';
@@ -56,8 +57,8 @@ function PolicyCard({ policy, all, onAsk }: { policy: Policy; all: Policy[]; onA
       {policy.from <= policy.to && <p class="soft small">{words.coverDays(policy.from, policy.to)}</p>}
       {policy.liabilities.map((one) => (
         <p class="small">
-          {words.liability(named(one.name, one.name_en), money(one.limit_fen))}
-          {one.deductible_fen ? words.deductible(money(one.deductible_fen)) : ''}
+          {words.liability(named(one.name, one.name_en), unbroken(one.limit_fen))}
+          {one.deductible_fen ? words.deductible(unbroken(one.deductible_fen)) : ''}
         </p>
       ))}
       <p class={offer ? 'warn' : 'soft'}>{policy.consent_per_stay ? words.consentPerStay : consent}</p>

@@ -10,18 +10,20 @@ import {
   csvText,
   dayTime,
   download,
+  forget,
   hasRole,
   isKind,
-  money,
   normalized,
   plainAmount,
   today,
+  useKept,
   useLoad,
   useWrite,
   wordFor,
 } from '../../core';
 import { Dialog, Empty, Form, NodeText, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { words } from '../accounts/words';
+import { unbroken } from '../counter/shares';
 import { Button } from '../desk/claim_list';
 import { monthAfter } from '../desk/month_end';
 import { useDirectory } from './directory';
@@ -48,14 +50,14 @@ function whoPays(account: Account, fen: number | null) {
   if (!fen) return (fen === null ? words.sumUnknown : words.noMoney)(nameOf(account));
   return (weReceive(account, fen) ? words.paysUs : words.wePayThem)(
     account.party ? account.name : nameOf(account),
-    money(Math.abs(fen)),
+    unbroken(Math.abs(fen)),
   );
 }
 
 function gapsOf({ failure, sum_fen, as_of_ms, may_lack_stays, differences }: Account) {
   const silence = sum_fen === null ? regionWords.silent : regionWords.outdated(dayTime(as_of_ms));
   const stays = differences.map((one) =>
-    regionWords.differs(one.stay_number, money(one.credited_fen), money(one.in_accounts_fen)),
+    regionWords.differs(one.stay_number, unbroken(one.credited_fen), unbroken(one.in_accounts_fen)),
   );
   return [...(failure ? [silence] : []), ...(may_lack_stays ? [regionWords.mayLack] : []), ...stays];
 }
@@ -79,7 +81,8 @@ function saveCsv(account: Account) {
 }
 
 function NoteTransfer({ account, onChange }: Props) {
-  const [typed, setTyped] = useState('');
+  const kept = `transfer/${keyOf(account)}/`;
+  const [typed, setTyped] = useKept(`${kept}reference`, '');
   const write = useWrite();
   const { month, party, sum_fen, paid_fen } = account;
   const rest = (sum_fen ?? 0) - (paid_fen ?? 0);
@@ -90,6 +93,7 @@ function NoteTransfer({ account, onChange }: Props) {
     const sum = sum_fen ?? 0;
     const body = { month, party, reference, amount_fen: Math.abs(sum), hospital_pays: sum < 0 };
     await client.post('/v1/regions/accounts', { body });
+    forget(kept);
     onChange();
   };
   if (!party || sum_fen === null || rest === 0) return null;
@@ -99,7 +103,7 @@ function NoteTransfer({ account, onChange }: Props) {
       <div class="fields">
         <TextField label={words.reference} value={typed} onChange={setTyped} />
         <WriteButton write={write} onClick={() => write.run(note)}>
-          {regionWords.noteTransfer(money(Math.abs(rest)))}
+          {regionWords.noteTransfer(unbroken(Math.abs(rest)))}
         </WriteButton>
       </div>
       <WriteState write={write} />
@@ -120,7 +124,7 @@ function OneAccount({ account, onChange }: Props) {
         </p>
       )}
       {today().startsWith(month) && <Notice>{words.runs}</Notice>}
-      {paid_fen !== null && <Notice tone="ok">{regionWords.noted(money(Math.abs(paid_fen)), account.reference)}</Notice>}
+      {paid_fen !== null && <Notice tone="ok">{regionWords.noted(unbroken(Math.abs(paid_fen)), account.reference)}</Notice>}
       <NoteTransfer account={account} onChange={onChange} />
       <div class="row">
         <b class="grow">{words.behind(rows.length)}</b>
