@@ -16,6 +16,7 @@ install(CODE "
 install(FILES ${manuals}/baolian.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES ${manuals}/baoliand.8.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man8)
 install(FILES ${manuals}/baolian ${manuals}/baoliand DESTINATION share/bash-completion/completions)
+install(FILES ${manuals}/_baolian DESTINATION share/zsh/vendor-completions)
 
 # The services name the folder of the programs, which is known only now.
 foreach(unit baoliand.service baolian-backup.service)

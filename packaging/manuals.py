@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""Makes manual pages and bash completions from what the programs print with --help."""
+"""Makes manual pages and completions from what the programs print."""
 
 from __future__ import annotations
 
 import argparse
 import dataclasses
 import gzip
+import os
 import pathlib
 import re
 import subprocess
@@ -13,7 +14,7 @@ import sys
 from collections.abc import Iterator
 
 COLUMN = 30  # of the descriptions, unless a name is longer
-SECTIONS = ("Positionals", "Options", "Subcommands")
+SECTIONS = {"Positionals": "Positionals", "Options": "Options", "Subcommands": r"(?:Sub|\w+ )commands"}  # with their titles
 ABOUT = {
     "baolian": (
         1,
@@ -65,13 +66,6 @@ class Entry:
     def flags(self) -> list[str]:
         return re.findall(r"(?<!\S)(--?[A-Za-z][\w-]*)", self.name.replace(",", " "))
 
-    def takes_value(self) -> bool:
-        return re.search(r" (TEXT|U?INT|FLOAT)\b", self.name) is not None
-
-    def choices(self) -> str:
-        found = re.search(r"{(.*)}", self.name)
-        return found[1].replace(",", " ") if found else ""
-
 
 @dataclasses.dataclass
 class Command:
@@ -105,16 +99,19 @@ def entries(lines: list[str]) -> list[Entry]:
     return out
 
 
+def printed(program: pathlib.Path, *arguments: str) -> str:
+    """In English, whatever language the caller has."""
+    return subprocess.run([program, *arguments], capture_output=True, encoding="utf-8", check=True, env={**os.environ, "LC_ALL": "C"}).stdout
+
+
 def read_command(program: pathlib.Path, path: list[str]) -> Command:
     """Asks a program for the help of a command and of all commands below it."""
-    done = subprocess.run([program, *path, "--help"], capture_output=True, text=True, check=True)
-    head, _, rest = done.stdout.partition("Usage: ")
+    head, _, rest = printed(program, *path, "--help").partition("Usage: ")
     usage, _, rest = rest.partition("\n")
     parts: dict[str, list[Entry]] = {}
-    for name in SECTIONS:
-        found = re.search(rf"^{name}:\n((?:  .*\n)+)", rest, re.M)
-        if found:
-            parts[name] = entries(found[1].splitlines())
+    for name, title in SECTIONS.items():
+        while found := re.search(rf"^{title}:\n((?:  .*\n)+)", rest, re.M):
+            parts[name] = parts.get(name, []) + entries(found[1].splitlines())
             rest = rest[: found.start()] + rest[found.end() :]
     inner = [read_command(program, [*path, entry.name]) for entry in parts.get("Subcommands", [])]
     return Command([program.name, *path], head.strip(), usage, parts, rest.strip(), inner)
@@ -165,64 +162,20 @@ def manual_of(program: Command, version: str, documents: str) -> str:
 
 # Completion ---------------------------------------------------------------------------------------
 
-COMPLETION = """# Completion of @NAME@ for bash, made from its --help.
-declare -gA _@NAME@_commands=(
-@COMMANDS@)
-declare -gA _@NAME@_options=(
-@OPTIONS@)
-# Options with a value, and the values of those that have few.
-declare -gA _@NAME@_values=(
-@VALUES@)
-declare -gA _@NAME@_choices=(
-@CHOICES@)
 
-_@NAME@() {
-  local current=${COMP_WORDS[COMP_CWORD]} path=@NAME@ values word
-  local -i i
+def completions_of(program: pathlib.Path, command: Command) -> dict[str, str]:
+    """Scripts by the names of their files. A program with commands prints its own."""
+    name = program.name
+    if command.inner:
+        return {name: printed(program, "completion", "bash"), f"_{name}": printed(program, "completion", "zsh")}
+    flags = " ".join(flag for entry in command.parts["Options"] for flag in entry.flags())
+    return {name: f"""_{name}() {{
+  local current=${{COMP_WORDS[COMP_CWORD]}}
   COMPREPLY=()
-  for ((i = 1; i < COMP_CWORD; i++)); do
-    word=${COMP_WORDS[i]}
-    values=" ${_@NAME@_values[@NAME@]} ${_@NAME@_values[$path]} "
-    if [[ $word == -* ]]; then
-      if [[ $values == *" $word "* ]] && ((++i == COMP_CWORD)); then
-        # Other values are mostly names of files, which the shell completes.
-        mapfile -t COMPREPLY < <(compgen -W "${_@NAME@_choices[$path $word]}" -- "$current")
-        return
-      fi
-    elif [[ " ${_@NAME@_commands[$path]} " == *" $word "* ]]; then
-      path+=" $word"
-    fi
-  done
-  if [[ $current == -* ]]; then
-    word="${_@NAME@_options[@NAME@]} ${_@NAME@_options[$path]}"
-  else
-    word=${_@NAME@_commands[$path]}
-  fi
-  mapfile -t COMPREPLY < <(compgen -W "$word" -- "$current" | sort -u)
-}
-complete -o bashdefault -o default -F _@NAME@ @NAME@
-"""
-
-
-def completion_of(program: Command) -> str:
-    tables = {"COMMANDS": "", "OPTIONS": "", "VALUES": "", "CHOICES": ""}
-    for command in program.all():
-        options = command.parts.get("Options", [])
-        words = {
-            "COMMANDS": [entry.name for entry in command.parts.get("Subcommands", [])],
-            "OPTIONS": [flag for entry in options for flag in entry.flags() if flag[1] == "-"],
-            "VALUES": [flag for entry in options if entry.takes_value() for flag in entry.flags()],
-        }
-        path = " ".join(command.path)
-        for name, listed in words.items():
-            tables[name] += f"  ['{path}']='{' '.join(listed)}'\n"
-        for entry in options:
-            if entry.choices():
-                tables["CHOICES"] += f"  ['{path} {entry.flags()[-1]}']='{entry.choices()}'\n"
-    text = COMPLETION
-    for name, table in tables.items():
-        text = text.replace(f"@{name}@", table)
-    return text.replace("@NAME@", program.path[0])
+  if [[ $current == -* ]]; then COMPREPLY=($(compgen -W '{flags}' -- "$current")); fi
+}}
+complete -o bashdefault -o default -F _{name} {name}
+"""}
 
 
 # --------------------------------------------------------------------------------------------------
@@ -236,13 +189,13 @@ def main() -> int:
     options = parser.parse_args()
     options.output.mkdir(parents=True, exist_ok=True)
     for program in options.programs:
-        version = subprocess.run([program, "--version"], capture_output=True, text=True, check=True)
         command = read_command(program, [])
-        manual = manual_of(command, version.stdout.strip(), options.documents)
+        manual = manual_of(command, printed(program, "--version").strip(), options.documents)
         section = ABOUT[program.name][0]
         file = options.output / f"{program.name}.{section}.gz"
         file.write_bytes(gzip.compress(manual.encode(), mtime=0))
-        (options.output / program.name).write_text(completion_of(command), encoding="utf-8")
+        for name, script in completions_of(program, command).items():
+            (options.output / name).write_text(script, encoding="utf-8")
     return 0
 
 

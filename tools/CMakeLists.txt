@@ -7,13 +7,15 @@ endif()
 target_include_directories(baoliand PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 
 file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.cpp)
-file(READ cli/removed_names.txt removed_names)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cli/removed_names.txt)
-configure_file(cli/runtime/removed_names.cpp.in removed_names_table.cpp @ONLY)
+foreach(table removed_names summaries)
+  file(READ cli/${table}.txt ${table})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cli/${table}.txt)
+endforeach()
+configure_file(cli/runtime/data_files.cpp.in data_files.cpp @ONLY)
 baolian_program(baolian
   SOURCES ${cli_sources}
   LINK baolian::node baolian::input nlohmann_json::nlohmann_json fmt::fmt)
-target_sources(baolian PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/removed_names_table.cpp)
+target_sources(baolian PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/data_files.cpp)
 target_include_directories(baolian PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 baolian_light_optimization(baolian)
 

@@ -78,9 +78,11 @@ Exit code 1 also means done in part, for example if some stays of a file were no
 
 Commands that ask a node take and print the first eight digits of an id. If several ids of your institution begin alike, commands print more digits,
 and answer too few digits with a list of the candidates. A claim between other institutions needs its whole id.
+An institution or a product can also be given by its name; if several have that name, the error lists their ids.
 `--json` and `--whole-ids` print whole ids. Chain ids, fingerprints, keys, hashes and request ids are never shortened.
 
 """
+ABOUT_ITSELF = ("help", "completion")  # no role applies
 
 
 def roles_of_commands(program: manuals.Command) -> dict[str, str]:
@@ -93,7 +95,7 @@ def roles_of_commands(program: manuals.Command) -> dict[str, str]:
             rows[name] = roles
     out = {}
     for name, command in known.items():
-        if not command.inner:
+        if not command.inner and command.path[1] not in ABOUT_ITSELF:
             roles = rows.get(name) or rows.get(command.path[1], "")
             require(roles, f"{file} lacks '{name}'")
             out[f"baolian {name}"] = roles

@@ -25,6 +25,7 @@ INSTALLED = [
     "share/man/man1/baolian.1.gz",
     "share/man/man8/baoliand.8.gz",
     "share/bash-completion/completions/baolian",
+    "share/zsh/vendor-completions/_baolian",
     "share/doc/baolian/docs",
     "share/doc/baolian/examples/node.toml",
     "share/doc/baolian/examples/products/full-indemnity.json",

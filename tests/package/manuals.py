@@ -72,17 +72,16 @@ def completion_problems(root, name, commands):
             for other in commands
             if other.startswith(f"{command} ")
         }
-        if offered(*command.split(), "") != inner:
+        if command != "baolian help" and offered(*command.split(), "") != inner:
             yield f"after '{command}' the completion does not offer {inner}"
         wanted = {option for option in options if option.startswith("--")} | {"--help", "--version"}
         missing = wanted - offered(*command.split(), "--")
         if missing:
             yield f"the completion of '{command}' lacks {missing}"
     if name == "baolian":
-        if offered("baolian", "--profile", "network", "claim", "review", "--verdict", "a") != {
-            "accept"
-        }:
-            yield "the completion does not offer the values of --verdict"
+        for_zsh = subprocess.check_output([root / "usr/bin/baolian", "completion", "zsh"])
+        if (root / "usr/share/zsh/vendor-completions/_baolian").read_bytes() != for_zsh:
+            yield "the package has another completion for zsh than the program prints"
 
 
 def configuration_problems(root):

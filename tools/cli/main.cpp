@@ -23,6 +23,8 @@
 #include "cli/risk/run_command.h"
 #include "cli/risk/try_command.h"
 #include "cli/runtime/commands.h"
+#include "cli/runtime/completion.h"
+#include "cli/runtime/help.h"
 #include "cli/runtime/output.h"
 #include "cli/runtime/removed_names.h"
 #include "cli/runtime/sender_commands.h"
@@ -37,6 +39,8 @@
 namespace {
 
 void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
+  baolian::cli::add_help(app, context);
+  baolian::cli::add_completion_commands(app);
   baolian::cli::add_network_commands(app, context);
   baolian::cli::add_keys_commands(app, context);
   baolian::cli::add_genesis_commands(app, context);
@@ -82,6 +86,21 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_archive_commands(app, context);
 }
 
+/// Prints the help, the version, or what is wrong with the arguments. Returns the exit code.
+int end_parsing(const CLI::App& app, baolian::cli::Context& context, const CLI::ParseError& error,
+                const std::vector<std::string_view>& arguments) {
+  const auto removed =
+      error.get_exit_code() == 0 ? std::nullopt : baolian::cli::advice_on_removed_name(arguments);
+  if (removed) {
+    context.failed(baolian::fail(baolian::Errc::bad_argument, *removed));
+  } else if (const auto unknown = baolian::cli::advice_on_unknown_word(app, context, arguments)) {
+    std::fprintf(stderr, "%s\n", unknown->c_str());
+  } else if (app.exit(error) == 0) {
+    return 0;
+  }
+  return static_cast<int>(baolian::cli::Exit::usage);
+}
+
 int run(int argc, char** argv) {
   baolian::cli::Context context;
   baolian::cli::use_zone_of(context);
@@ -114,15 +133,7 @@ int run(int argc, char** argv) {
   } catch (const baolian::cli::UnknownId& unknown) {
     context.failed(unknown.error);
   } catch (const CLI::ParseError& error) {
-    const auto advice = error.get_exit_code() == 0
-                            ? std::nullopt
-                            : baolian::cli::advice_on_removed_name({argv + 1, argv + argc});
-    if (advice) {
-      context.failed(baolian::fail(baolian::Errc::bad_argument, *advice));
-    } else if (app.exit(error) == 0) {
-      return 0;
-    }
-    return static_cast<int>(baolian::cli::Exit::usage);
+    return end_parsing(app, context, error, {argv + 1, argv + argc});
   } catch (const std::exception& error) {
     if (std::ferror(stdout) != 0) return static_cast<int>(baolian::cli::Exit::failed);
     // The JSON library throws at such a text. A file's name may have any encoding, so the

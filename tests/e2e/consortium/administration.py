@@ -89,6 +89,19 @@ def enrolment(net, product):
     net.cli("hospital-a-registrar", "policy", "list", "--person", SILENT, fine=(3,))
 
 
+def names(net, product):
+    terms = json.loads(net.cli(OFFICER, "product", "show", product)["terms"]["file"])
+    for name in terms["name"].values():
+        check(net.cli(OFFICER, "product", "show", name)["published"]["product"] == product, f"both versions of '{name}' are one product")
+    name = terms["name"]["zh"]
+    check(len(net.cli(OFFICER, "policy", "list", "--product", name)["policies"]) == 2, "an option takes the name")
+    unknown = net.cli(OFFICER, "product", "show", name[:-1], fine=(1,))
+    check(unknown["code"] == "not_found" and name in unknown["message"], f"a part of a name is none: {unknown}")
+    twin = net.publish(terms | {"payer_rank": 77}, "insurer-b")
+    refused = net.cli("insurer-b-registrar", "policy", "enrol", "--product", name, "--person", SILENT, *bundles.cover(), fine=(2,))
+    check(product in refused["message"] and twin in refused["message"], f"the candidates: {refused}")
+
+
 def backups(net):
     def finding():
         return next(one for one in get(net, SYSTEM, "/v1/findings")["findings"] if one["subject"] == "backup")
@@ -172,7 +185,9 @@ def test(make, _options):
     net = make()
     net.start()
     files(net)
-    enrolment(net, products(net))
+    product = products(net)
+    enrolment(net, product)
+    names(net, product)
     backups(net)
     administrators(net)
     many_join(net)

@@ -28,7 +28,7 @@ def check_wrong_key_stays_off_the_chain(net):
     first, second = new_key(net, "first"), new_key(net, "second")
     register = ["consent", "register-key", "--person", PERSON, "--form", "counter-2", "--audience"]
     net.cli("hospital-a-registrar", *register, net.institution("insurer-a"), *first)
-    net.cli("hospital-a-registrar", *register, net.institution("insurer-b"), *second)
+    net.cli("hospital-a-registrar", *register, "insurer-b", *second)
     give = ["consent", "give", "--person", PERSON, "--grantee", net.institution("insurer-b"), "--purpose", "HPAYMT"]
     given = net.cli("hospital-a-doctor", *give, *second)
     for command in (give, ["consent", "revoke", given["consent"]], [*register, net.institution("insurer-b")]):

@@ -1,6 +1,7 @@
 """Commands and options of programs, compared with those of released commits: command_options.py PROGRAM..."""
 
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -16,8 +17,9 @@ def removed_names():
 
 
 def section(text, name):
-    found = re.search(rf"^{name}:\n((?:  .*\n)+)", text, re.M)
-    return [line[2:] for line in found.group(1).splitlines() if line[2] != " "] if found else []
+    """The entries below all titles that match `name`."""
+    found = re.findall(rf"^{name}:\n((?:  .*\n)+)", text, re.M)
+    return [line[2:] for line in "".join(found).splitlines() if line[2] != " "]
 
 
 def option_of(line):
@@ -30,12 +32,12 @@ def option_of(line):
 
 def commands(program, *path):
     """All commands of a program with their options and positional arguments."""
-    done = subprocess.run([str(program), *path, "--help"], capture_output=True, text=True, check=False)
+    done = subprocess.run([str(program), *path, "--help"], capture_output=True, text=True, check=False, env={**os.environ, "LC_ALL": "C"})
     if done.returncode != 0:
         sys.exit(f"{program} {path} --help: exit {done.returncode}")
     lines = section(done.stdout, "Positionals") + section(done.stdout, "Options")
     out = {" ".join((pathlib.Path(program).name, *path)): dict(option_of(line) for line in lines)}
-    for line in section(done.stdout, "Subcommands"):
+    for line in section(done.stdout, r"(?:Sub|\w+ )commands"):
         out |= commands(program, *path, line.split()[0])
     return out
 

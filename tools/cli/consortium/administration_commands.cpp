@@ -173,7 +173,7 @@ void add_product_questions(CLI::App& group, Context& context) {
   auto* one = group.add_subcommand("show", "The file of a published product");
   one->footer(
       "--json also has the payout curves.\n\nExample:\n  baolian product show 9a… > next.json");
-  const auto id = add_required(*one, "product", "product id");
+  const auto id = add_required(*one, "product", "name or id of the product");
   const auto version = add_optional(*one, "--version-number", "default: the newest");
   one->callback([id, version, &context] {
     const std::string query = version->empty() ? "" : "?version=" + *version;
@@ -184,7 +184,7 @@ void add_product_questions(CLI::App& group, Context& context) {
       group.add_subcommand("enrolment", "Persons enrolled a day; consents without effect");
   counts->footer("Example:\n  baolian product enrolment 9a… --from 2026-12-01");
   auto* period = add_action<EnrolmentPeriod>(*counts, context, sum_enrolment, print_enrolment_sums);
-  counts->add_option("product", period->product, "product id")->required();
+  counts->add_option("product", period->product, "name or id of the product")->required();
   counts->add_option("--from", period->from, "first day of enrolment");
   counts->add_option("--to", period->to, "last one");
 }
@@ -202,7 +202,7 @@ void add_policy_list(CLI::App& group, Context& context) {
        {list->add_option("--holder", wanted->holder, "name of the employer or school"),
         list->add_option("--state", wanted->state,
                          "active, pending, ended, lapsed, refund_due or refunded"),
-        list->add_option("--product", wanted->product, "product id"),
+        list->add_option("--product", wanted->product, "name or id of the product"),
         list->add_option("--behind", wanted->after, "where a list of 100,000 ended")}) {
     filter->excludes(person, file);
   }

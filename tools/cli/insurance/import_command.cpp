@@ -446,7 +446,7 @@ void add_import_command(CLI::App& policy_group, Context& context) {
       "    --from 2027-01-01 --to 2027-12-31 --columns number=C,class=F");
   const auto options = std::make_shared<ImportOptions>();
   command->add_option("file", options->file, "the list; - = stdin")->required();
-  command->add_option("--product", options->product, "product id; with --check also its file")
+  command->add_option("--product", options->product, "name or id; with --check also its file")
       ->required();
   command->add_option("--product-version", options->product_version,
                       "of the product; default the newest that has the day of --from");

@@ -56,7 +56,7 @@ struct ConsentCounts {
 }  // namespace
 
 void EnrolOptions::add_to(CLI::App& command) {
-  command.add_option("--product", product, "product id")->required();
+  command.add_option("--product", product, "name or id of the product")->required();
   command.add_option("--person", persons, "number of a person; may be repeated");
   command.add_option("--person-file", list.file,
                      "file of numbers, one a line or a table; - = stdin");

@@ -135,7 +135,8 @@ Result<json> publish_catalog(Context& context, const PublishOptions& options) {
 
 void add_options(CLI::App& command, PublishOptions& options, const char* id_name) {
   command.add_option("file", options.file, "what to publish")->required();
-  command.add_option(id_name, options.id, "id of an earlier version; without it a new id is made");
+  command.add_option(id_name, options.id,
+                     "id of an earlier version, or a product's name; without it a new id is made");
   command.add_option("--version-number", options.version, "1, or the next one of that id")
       ->check(CLI::PositiveNumber);
 }
@@ -233,7 +234,7 @@ void add_publish_command(CLI::App& product_group, Context& context) {
       "The hash of the content is written to the chain. The content is public, and other nodes\n"
       "fetch it. List files that the product names are published first, if they are new.\n\n"
       "Examples:\n  baolian product publish examples/products/full-indemnity.json\n"
-      "  baolian product publish next.json --product 9a… --version-number 2\n"
+      "  baolian product publish next.json --product 示范市惠民保 --version-number 2\n"
       "  baolian product publish with-sharers.json --output shared.json");
   auto* options = add_action<PublishOptions>(*command, context, publish_product, print_published);
   add_options(*command, *options, "--product");

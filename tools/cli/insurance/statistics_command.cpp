@@ -195,7 +195,7 @@ void add_statistics_command(CLI::App& product_group, Context& context) {
       "  baolian product statistics 9a… --population counties.csv");
   auto* options =
       add_action<StatisticsOptions>(*command, context, product_statistics, print_statistics);
-  command->add_option("product", options->product, "product id")->required();
+  command->add_option("product", options->product, "name or id of the product")->required();
   command->add_option("--version-number", options->version,
                       "only the persons and the premium of this version");
   command->add_option("--population", options->population,

@@ -286,6 +286,10 @@ Result<json> register_key(Context& context, const RegisterKeyOptions& options) {
                {"audience", options.audience},
                {"form", options.form},
                {"key", key.public_key().hex()}};
+  if (options.audience != "care") {
+    TRY(const InstitutionId insurer, find_institution(context, options.audience));
+    body["audience"] = insurer.hex();
+  }
   if (!options.code_file.empty()) {
     TRY(body["code"], read_one_code(options.code_file));
   }
@@ -304,7 +308,7 @@ void add_register_key(CLI::App& group, Context& context) {
   auto* options = add_action<RegisterKeyOptions>(*command, context, register_key,
                                                  "registered, certified at height {height:d}\n");
   command->add_option("--person", options->person, "number of the person")->required();
-  command->add_option("--audience", options->audience, "care, or the id of an insurer");
+  command->add_option("--audience", options->audience, "care, or the name or id of an insurer");
   command->add_option("--form", options->form, "number of the paper, scan or recording");
   command->add_option("--code-file", options->code_file,
                       "file with a code of baolian consent authorize --register-key; - = stdin");

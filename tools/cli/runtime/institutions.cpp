@@ -1,6 +1,9 @@
 #include "cli/runtime/institutions.h"
 
+#include <fmt/format.h>
+
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "cli/runtime/output.h"
@@ -29,29 +32,59 @@ std::set<InstitutionId> with_short_name(const Profile& own, const std::string& t
   return out;
 }
 
+/// What a typed name can mean.
+struct NameMatches {
+  std::map<std::string, std::string> found;  ///< by id: what tells it from the others
+  std::set<std::string> names;               ///< all that exist
+
+  Result<std::string> only_id(const char* kind, const std::string& text) const {
+    if (found.size() == 1) return found.begin()->first;
+    if (found.empty()) {
+      return fail(Errc::not_found, fmt::format("no {} of this chain is called '{}'; there are: {}",
+                                               kind, text, fmt::join(names, ", ")));
+    }
+    std::vector<std::string> candidates;
+    candidates.reserve(found.size());
+    for (const auto& [id, detail] : found) candidates.push_back(fmt::format("{} ({})", id, detail));
+    return fail(Errc::bad_argument, fmt::format("several {}s are called '{}'; give the id: {}",
+                                                kind, text, fmt::join(candidates, ", ")));
+  }
+};
+
 }  // namespace
 
 Result<InstitutionId> find_institution(const Context& context, const std::string& text) {
   if (const auto id = InstitutionId::from_hex_text(text)) return *id;
   TRY(const Profile own, context.profile());
   TRY(const nlohmann::json chain, context.get("/v1/governance"));
-  std::set<InstitutionId> found;
-  std::string names;
+  NameMatches matches;
+  // One's name can be another one's short name.
+  for (const InstitutionId& id : with_short_name(own, text)) matches.found[id.hex()] = text;
   for (const auto& row : chain.value("institutions", nlohmann::json::array())) {
     const std::string name = exact_text_at(row, "name");
-    const auto id = InstitutionId::from_hex_text(exact_text_at(row, "institution"));
-    if (id && name == text) found.insert(*id);
-    names += (names.empty() ? "" : ", ") + name;
+    const std::string id = exact_text_at(row, "institution");
+    matches.names.insert(name);
+    if (name != text && !matches.found.contains(id)) continue;
+    matches.found[id] = name + ", " + exact_text_at(row, "standing");
   }
-  found.merge(with_short_name(own, text));  // one's name can be another one's short name
-  if (found.empty()) {
-    return fail(Errc::not_found,
-                "no institution of this chain is called '" + text + "'; there are: " + names);
+  TRY(const std::string id, matches.only_id("institution", text));
+  return InstitutionId::from_hex_text(id);
+}
+
+Result<std::string> product_called(const Context& context, const std::string& name) {
+  TRY(ApiClient client, context.connect());
+  TRY(const nlohmann::json list, client.request_list("/v1/products", "products"));
+  NameMatches matches;
+  for (const auto& product : list.at("products")) {
+    for (const auto& version : product.at("versions")) {
+      for (const auto& in_language : version.at("name")) {  // null has no elements
+        matches.names.insert(in_language.get<std::string>());
+        if (in_language != name) continue;
+        matches.found[exact_text_at(product, "product")] = exact_text_at(product, "publisher_name");
+      }
+    }
   }
-  if (found.size() > 1) {
-    return fail(Errc::bad_argument, "several institutions are called '" + text + "': give the id");
-  }
-  return *found.begin();
+  return matches.only_id("product", name);
 }
 
 }  // namespace baolian::cli

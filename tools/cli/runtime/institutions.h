@@ -1,4 +1,4 @@
-/// Institutions as people name them.
+/// Institutions and products as people name them.
 #pragma once
 
 #include <string>
@@ -9,7 +9,11 @@ namespace baolian::cli {
 
 /// The institution with this id, this name on the chain now, or this short name: "insurer-a" of a
 /// profile insurer-a-adjuster.json beside the own one. Asks the profile's node. Returns:
-/// Errc::not_found with the names that exist; Errc::bad_argument if several fit.
+/// Errc::not_found with the names that exist; Errc::bad_argument with their ids if several fit.
 Result<InstitutionId> find_institution(const Context& context, const std::string& text);
+
+/// The id of the product that has this Chinese or English name in one of its versions. Asks the
+/// node and fails as find_institution() does.
+Result<std::string> product_called(const Context& context, const std::string& name);
 
 }  // namespace baolian::cli

@@ -4,9 +4,11 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <set>
 
+#include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
 #include "node/claims/common/search_ids.h"
 
@@ -48,7 +50,15 @@ std::string ids_target(const std::string& kinds, const std::string& digits) {
   return fmt::format("/v1/ids?kinds={}&digits={}", kinds, digits);
 }
 
-void complete_id_options(CLI::App& command, const Context& context) {
+/// Whether the text is the name of a product, and no id or file.
+bool is_product_name(const CLI::Option& option, const std::string& text) {
+  if (text.empty() || node::id_digits(text)) return false;
+  std::error_code error;
+  return !option.get_description().ends_with("its file") ||
+         !(text.ends_with(".json") || std::filesystem::exists(text, error));
+}
+
+void complete_id_options(const CLI::App& app, CLI::App& command, const Context& context) {
   // These work on files, find all ids that begin so, or have a cursor that is no id.
   static const std::set<std::string> kLeftAlone = {
       "archive", "emergency", "genesis", "keys", "network", "verify", "search", "my", "feed"};
@@ -59,13 +69,19 @@ void complete_id_options(CLI::App& command, const Context& context) {
     // Auditors' questions complete ids too, and say why another institution's list is refused.
     const bool must_exist =
         !kinds.ends_with("institution") && !option->get_description().ends_with("its first digits");
-    option->transform([&context, kinds, must_exist](const std::string& text) {
-      auto id = whole_id(context, kinds, must_exist, text);
-      if (!id) throw UnknownId{id.error()};
-      return *id;
-    });
+    option->transform(
+        [&app, &command, &context, option, kinds, must_exist](const std::string& text) {
+          const bool will_run =
+              app.remaining_size(/*recurse=*/true) == 0 && command.count("--help") == 0;
+          if (!will_run) return text;
+          auto id = kinds == "product" && is_product_name(*option, text)
+                        ? product_called(context, text)
+                        : whole_id(context, kinds, must_exist, text);
+          if (!id) throw UnknownId{id.error()};
+          return *id;
+        });
   }
-  for (CLI::App* below : command.get_subcommands({})) complete_id_options(*below, context);
+  for (CLI::App* below : command.get_subcommands({})) complete_id_options(app, *below, context);
 }
 
 /// Where an answer has ids: by their kinds, then by their first digits.
@@ -142,7 +158,7 @@ Result<std::string> whole_id(const Context& context, const std::string& kinds, b
 void accept_short_ids(CLI::App& app, const Context& context) {
   app.add_flag("--whole-ids", prints_whole_ids, "do not shorten ids that commands take")
       ->envname("BAOLIAN_WHOLE_IDS");
-  complete_id_options(app, context);
+  complete_id_options(app, app, context);
 }
 
 json with_short_ids(const Context& context, json answer) {

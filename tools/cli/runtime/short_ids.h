@@ -20,8 +20,8 @@ struct UnknownId {
 Result<std::string> whole_id(const Context& context, const std::string& kinds, bool must_exist,
                              const std::string& text);
 
-/// Commands then get whole ids, so what they sign and compare is whole. Call it after all commands
-/// were added.
+/// Commands then get whole ids, also for a product's name, so what they sign and compare is whole.
+/// Call it after all commands were added.
 void accept_short_ids(CLI::App& app, const Context& context);
 
 }  // namespace baolian::cli
