@@ -344,6 +344,23 @@ def check_removed_names(net):
         network.check(advice in refusal, f"'{command}' {option} names the new spelling: {refusal}")
 
 
+def check_languages(net):
+    """An error of the node and one of the command line. Only the text for people follows the locale."""
+    def run(locale, profile, *options):
+        return net.run("env", "LC_ALL=", "LC_MESSAGES=", *locale.split(), net.programs.cli, "--profile", profile, *options,
+                       "claim", "show", "0" * 64, fine=(1,))
+
+    for profile, code, chinese in ((net.profile("insurer-a-adjuster"), "not_found", "未找到相应记录。请核对编号；刚办理的业务请稍后再查。"),
+                                   (net.root / "missing.json", "io_failed", "无法读写文件。请检查路径、权限和磁盘空间，或联系系统管理员。")):
+        english = run("LANG=C", profile).stderr
+        start = f"baolian: {code}: "
+        network.check(start in english and chinese not in english, f"the error is English: {english}")
+        shown = run("LANG=zh_CN.UTF-8", profile).stderr
+        network.check(shown == english.replace(start, f"{start}{chinese}\n  "), f"code, Chinese text, detail: {shown}")
+        network.check(run("LANG=zh_CN.UTF-8 LC_ALL=C", profile).stderr == english, "LC_ALL goes before LANG")
+        network.check(run("LANG=zh_CN.UTF-8", profile, "--json").stdout == run("LANG=C", profile, "--json").stdout, "JSON has no language")
+
+
 def check_routes(net, then):
     lost = set(then["routes"]) - set(routes(net))
     network.check(not lost, f"routes are missing: {sorted(lost)}")
@@ -390,6 +407,7 @@ def test(make, options):
         lost = list(missing_fields(then["fields"], collected(net, options.cli)))
         network.check(not lost, f"answers lack fields that {commit} gave: {lost}")
         check_routes(net, then)
+        check_languages(net)
         net.stop()
     return 0
 

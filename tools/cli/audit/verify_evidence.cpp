@@ -11,6 +11,7 @@
 #include "cli/audit/verify_page.h"
 #include "cli/claims/opened_claim.h"
 #include "cli/runtime/commands.h"
+#include "cli/runtime/language.h"
 #include "cli/runtime/output.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/facts.h"
@@ -41,15 +42,9 @@ struct VerifyOptions {
   bool all = false;
 };
 
-/// Chinese for locales zh_*, as the shell names them.
 ledger::Language language_of(const std::string& asked) {
-  if (!asked.empty()) return asked == "zh" ? ledger::Language::zh : ledger::Language::en;
-  for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
-    const char* const value = std::getenv(name);
-    if (value == nullptr || *value == '\0') continue;
-    return std::string_view(value).starts_with("zh") ? ledger::Language::zh : ledger::Language::en;
-  }
-  return ledger::Language::en;
+  const bool chinese = asked.empty() ? is_chinese() : asked == "zh";
+  return chinese ? ledger::Language::zh : ledger::Language::en;
 }
 
 struct Advice {

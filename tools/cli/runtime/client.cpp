@@ -17,6 +17,8 @@
 #include <mutex>
 #include <thread>
 
+#include "cli/runtime/language.h"
+#include "cli/runtime/messages.h"
 #include "cli/runtime/stop_dialog.h"
 #include "core/clock.h"
 #include "core/file.h"
@@ -99,11 +101,16 @@ Error api_error(unsigned status, const std::string& body) {
 
 /// An error of the node names its own code, in quotation marks, which says more than ours.
 std::string for_people(const Error& error) {
-  const std::size_t end = error.context.find("\": ");
-  if (!error.context.starts_with('"') || end == std::string::npos) {
-    return fmt::format("{}: {}", errc_name(error.code), error.context);
+  std::string_view code = errc_name(error.code);
+  std::string_view detail = error.context;
+  const std::size_t end = detail.find("\": ");
+  if (detail.starts_with('"') && end != std::string_view::npos) {
+    code = detail.substr(1, end - 1);
+    detail.remove_prefix(end + 3);
   }
-  return error.context.substr(1, end - 1) + error.context.substr(end + 1);
+  const std::string_view chinese = is_chinese() ? chinese_message(code) : "";
+  if (chinese.empty()) return fmt::format("{}: {}", code, detail);
+  return fmt::format("{}: {}\n  {}", code, chinese, detail);
 }
 
 /// Tells a person at a terminal why an answer takes long: without a quorum a write waits for more
@@ -483,8 +490,9 @@ void Context::failed(const Error& error) {
   } else {
     fmt::print(stderr, "baolian: {}\n", for_people(error));
     if (stopped_task.is_null() || !stop_dialog.facts) return;
-    fmt::print(stderr, "{}To go on with these facts, add --accept {}\n",
-               stop_dialog.facts(stopped_task), stopped_task.value("fingerprint", ""));
+    fmt::print(stderr, "{}{} --accept {}\n", stop_dialog.facts(stopped_task),
+               is_chinese() ? "确认以上事项后，请加上" : "To go on with these facts, add",
+               stopped_task.value("fingerprint", ""));
   }
 }
 

@@ -3,60 +3,79 @@
 import { inLanguage, language, listed, wordFor } from '../core/language';
 import { hasEnglishSentence, patternOf, valuesIn, withChinesePlaces } from './chinese/phrases';
 import { REMARKS, SETTLEMENT_PARTS } from './chinese/remarks';
-import { causeOf } from './problem_words';
+import { causeOf, textOfCode } from './problem_words';
+import { withoutCommands } from './without_commands';
 
-const PATTERNS = REMARKS.map(([part, zh]) => [patternOf(part), `\n${zh}\n`] as const);
+const IN_CHINESE = REMARKS.map(([part, zh]) => [patternOf(part), `\n${zh}\n`] as const);
+const IN_ENGLISH = REMARKS.flatMap(([part, , en]) => (en ? [[patternOf(part), en] as const] : []));
 const CLAUSE = /(?:“[^”]*”|[^：；。\n])+/g;
 const UNKNOWN = '系统有一条提示尚无中文，请查看英文原文或联系管理员。';
+
+const replaced = (text: string, phrases: (readonly [RegExp, string])[]) =>
+  phrases.reduce((out, [pattern, words]) => out.replace(pattern, words), text);
 
 // The path of a field and two words are too few for a sentence.
 const isEnglish = (text: string) => hasEnglishSentence(text) || text.endsWith(' is missing');
 
 /** `isWhole`: the text says all that the message says. Parts of the message may be Chinese already. */
-function translate(message: string): { text: string; isWhole: boolean } {
-  if (language.value === 'en' || !isEnglish(message)) return { text: message, isWhole: true };
+function translate(message: string, code?: string): { text: string; isWhole: boolean } {
+  if (language.value === 'en') return { text: replaced(message, IN_ENGLISH), isWhole: true };
+  if (!isEnglish(message)) return { text: message, isWhole: true };
   let isWhole = true;
   const named = message.replace(
     /(settlement differs in )([a-z_, ]+)/,
     (_, start: string, parts: string) => start + listed(parts.split(', ').map((part) => wordFor(SETTLEMENT_PARTS, part))),
   );
-  const text = PATTERNS.reduce((out, [pattern, zh]) => out.replace(pattern, zh), named).replace(CLAUSE, (found) => {
+  const text = replaced(named, IN_CHINESE).replace(CLAUSE, (found) => {
     const clause = found.replace(/^[;:. ]+/, '');
     const placed = withChinesePlaces(clause);
     if (!isEnglish(placed)) return placed.replace(/ *: $/, '：').replace(/; $/, '；');
     isWhole = false;
-    const cause = causeOf(clause) ?? UNKNOWN;
-    const values = valuesIn(clause, cause);
+    const cause = causeOf(clause) ?? (code ? textOfCode(code) : UNKNOWN);
+    const values = valuesIn(withoutCommands(clause), cause);
     return values ? `${cause.replace(/。$/, '')}（涉及：${values}）。` : cause;
   });
   return { text: text.replaceAll('\n', '').replace(/。[。；]/g, '。'), isWhole };
 }
 
+/** What remains for a page of a message that may speak of the command line. */
+const forPage = (text: string, code?: string) => withoutCommands(text) || (text && (causeOf(text) ?? textOfCode(code ?? '')));
+
 /** For a place that takes only text. Prefer NodeText, which also offers the original. */
-export const nodeText = (message: string) => translate(message).text;
+export const nodeText = (message: string, code?: string) => forPage(translate(message, code).text, code);
 
 /** The node's own words. A Chinese page shows them only on request. */
-export function Original({ text }: { text?: string }) {
-  if (!text) return null;
-  if (language.value === 'en') return <p class="small soft">{text}</p>;
+export function Original({ text = '', forOperator }: { text?: string; forOperator?: boolean }) {
+  const shown = forOperator ? text : withoutCommands(text);
+  if (!shown) return null;
+  if (language.value === 'en') return <p class="small soft">{shown}</p>;
   return (
     <details class="original small no-print">
       <summary>英文原文</summary>
       <p lang="en" translate={false}>
-        {text}
+        {shown}
       </p>
     </details>
   );
 }
 
-/** `zh`: a Chinese form that the node or the page has, which may be incomplete. */
-export function NodeText({ of, zh }: { of?: string | null; zh?: string }) {
+type NodeTextProps = {
+  of?: string | null;
+  /** A Chinese form that the node or the page has, which may be incomplete. */
+  zh?: string;
+  /** Of an error. Its text stands for a sentence that has no Chinese form. */
+  code?: string;
+  /** Advice for work on the node's machine keeps its commands. */
+  forOperator?: boolean;
+};
+
+export function NodeText({ of, zh, code, forOperator }: NodeTextProps) {
   if (!of) return null;
-  const { text, isWhole } = translate(inLanguage([zh || of, of]));
+  const { text, isWhole } = translate(inLanguage([zh || of, of]), code);
   return (
     <>
-      {text}
-      {!isWhole && <Original text={of} />}
+      {forOperator ? text : forPage(text, code)}
+      {!isWhole && <Original text={of} forOperator={forOperator} />}
     </>
   );
 }

@@ -1,12 +1,14 @@
 // What an error says to the user: what happened, and what to do.
 
-import { defineWords, language, wordFor } from '../core/language';
-import type { Problem } from '../core/problem';
+import { defineWords, inLanguage, language, wordFor } from '../core/language';
+import { Problem } from '../core/problem';
 import { CLAIM_REFUSALS } from './chinese/claim_refusals';
 import { FILE_REFUSALS } from './chinese/file_refusals';
 import { OTHER_REFUSALS } from './chinese/other_refusals';
 import { hasEnglishSentence, type Phrase, patternOf, valuesIn } from './chinese/phrases';
+import { messageOf } from './messages';
 import { kindWords, todoWords } from './task_words';
+import { withoutCommands } from './without_commands';
 
 const ofConsole: Record<string, string> = defineWords({
   offline: ['无法连接节点。请检查网络后重试。', 'The node cannot be reached. Check the network and try again.'],
@@ -30,8 +32,8 @@ const ofConsole: Record<string, string> = defineWords({
     'This is not a login file, or it is damaged. Ask your administrator for a new one.',
   ],
   login_is_profile: [
-    '这是命令行的配置文件。请先用 baolian member login-file 生成登录文件。',
-    'This is a profile for the command line. Make a login file from it with baolian member login-file.',
+    '这是命令行的配置文件。请按登录页的说明，先用它生成登录文件。',
+    'This is a profile for the command line. Make a login file from it, as the sign-in page says.',
   ],
   login_of_other_chain: [
     '该登录文件属于另一条链。请核对网址，不要在此输入密码。',
@@ -56,6 +58,10 @@ const ofConsole: Record<string, string> = defineWords({
     '无法按文本读取该文件。请另存为 UTF-8 文本后重试。',
     'The file cannot be read as text. Save it as UTF-8 and try again.',
   ],
+});
+
+const words = defineWords({
+  unknownCode: ['节点未受理此请求，原因见下方。', 'The node did not accept the request.'],
 });
 
 const NO_ID_NUMBER = 'This is no valid ID number.';
@@ -259,6 +265,11 @@ export const CAUSES: Phrase[] = [
   ['provenance: the source of these values is missing', '产品文件中有数值未注明出处。请在 provenance 中补齐所列各项。'],
   ['provenance: the product has no value', 'provenance 中列出了产品没有的数值。请删除或更正所列一项。'],
 
+  [
+    "the line's last day is not that of --to",
+    '终止日期与本次导入的保障止期不一致，请分开导入。',
+    'The line has another last day than this import. Import it separately.',
+  ],
   ["the list has no person's number", '名单中没有证件号码。请确认是否选错了文件。'],
   ["the line lacks the insured person's number", '此行未填写被保险人的证件号码。'],
   ['the line has more cells than the heading', '此行的列数多于表头，可能已错位。'],
@@ -306,81 +317,25 @@ export function causeOf(message: string): string | undefined {
   return undefined;
 }
 
-/** Chinese for the node's codes; the first match counts. One code has many causes, so a sentence says only what holds for all. */
-const OF_NODE: [codes: RegExp, text: string][] = [
-  [/^(bad_argument|bad_hex|bad_number|bad_utf8)$/, '提交的内容未被接受，原因见下方。'],
-  [/^(bad_json|truncated|trailing_bytes|not_canonical|content_malformed)$/, '文件或数据的格式有误，详见下方。'],
-  [/^bad_amount$/, '金额不符合要求，详见下方。'],
-  [/^(limit_exceeded|fhir_too_large|proposal_too_large)$/, '超出了系统的上限，详见下方。'],
-  [/^fhir_/, '出院数据不符合要求，详见下方。'],
-  [/^(not_found|(claim|consent|record|policy|product|proposal|member|decision)_unknown)$/, '未找到相应记录。'],
-  [/_exists$/, '与已有记录冲突，本次未办理。原因见下方。'],
-  [/^not_authorized$/, '此项业务未获准办理，原因见下方。'],
-  [/^(role_not_allowed|institution_kind_not_allowed|\w+_role)$/, '账号的角色或机构类型不符合此项业务的要求。'],
-  [/^busy$/, '暂时无法办理。请稍后重试。'],
-  [/^timed_out$/, '等待答复超时。请重试。'],
-  [/^not_certified$/, '网络暂时无法确认，结果未知。请稍后重试。'],
-  [/^(connect_failed|tls_failed|closed)$/, '无法连接对方机构的节点。请稍后重试。'],
-  [/^disk_full$/, '节点磁盘空间不足，本次未办理。请联系系统管理员。'],
-  [/^(internal|io_failed|inconsistent_state|\w+_corrupt)$/, '节点出现故障。请将以下信息告知系统管理员。'],
-  [/^pruned$/, '该时段的数据已归档。请缩短查询期间，或请系统管理员调取归档。'],
-  [/^(unsupported|unknown_version|\w+_reserved)$/, '当前版本不支持此项业务。请联系系统管理员。'],
-  [/^upgrade_required$/, '本网络的协议版本尚未升级，本次未办理。请安全管理员运行 baolian gov upgrade。'],
-  [/^wrong_chain$/, '该数据属于另一条链。请核对文件。'],
-  [/^(request_conflict|decision_number_wrong|stale_\w+)$/, '与当前记录不一致，原因见下方。'],
-  [/^(cosignature|transaction)_expired$/, '签字已过期。请重新签字。'],
-  [/^(bad_signature|cosignature_invalid)$/, '签名未通过验证。'],
-  [/^(cosignature_duplicate|persons_needed|second_approver_missing)$/, '还需另一位工作人员签字。请其用本人账号登录办理。'],
-  [/^(sender|cosigner|originator)_(unknown|not_valid)$/, '签字人的账号未登记或已失效。请联系安全管理员。'],
-  [/^(sender_institution_suspended|institution_leaving)$/, '机构已暂停或正在退出，不能办理此项业务。请联系管理员。'],
-  [/^(claim_state|outcome_not_allowed)$/, '该理赔的当前状态不允许此操作。请重新打开，查看最新进度。'],
-  [/^(decision_already_paid|payable_already_decided)$/, '该理赔已核定或已结算。请查看最新进度。'],
-  [/^(countersignature_missing|uncountersigned_too_early|invoice_frozen)$/, '正在等待医院会签。请稍后重试。'],
-  [/^consent_revoked$/, '该授权已撤回。如有需要，请被保险人重新签授权书。'],
-  [/^(consent|person)_not_attested$/, '尚未经见证确认。请被保险人到医保局或医院窗口办理。'],
-  [/^(consent_not_in_period|consent_excepted|\w+_not_consented)$/, '超出了授权的范围或期限。请被保险人重新签授权书。'],
-  [/^(basis|purpose)_not_allowed$/, '所选依据不允许此次调阅。请核对依据和用途。'],
-  [/^person_key_/, '被保险人的密钥不符合要求，详见下方。'],
-  [/^cover_/, '保障期间不符合规定，详见下方。'],
-  [/^product_/, '产品或其版本不符合要求，详见下方。'],
-  [/^sharer_wrong$/, '共保公司或份额有误：每家只能列一次，份额合计须小于 100%。'],
-  [/^sharer_signature_missing$/, '还有共保公司未签字。请其经办人或合规人员签字。'],
-  [/^sharers_changed$/, '同一产品各版本的共保公司和份额须一致。如需变更，请作为新产品发布。'],
-  [/^catalog_kind_differs$/, '该目录的上一版属于另一类别。请另起名称发布。'],
-  [/^policy_overlaps$/, '此人在该期间已有本产品的保单。请先终止原保单，或另选日期。'],
-  [/^policy_state$/, '保单的当前状态不允许此操作。请重新查询。'],
-  [/^last_day_wrong$/, '截止日须为今天或以后，且早于原终保日期。只有身故可以追溯终止。'],
-  [/^end_not_allowed$/, '保险公司不能单方终止此保单，须经被保险人或见证人员签字。'],
-  [/^balances_exist$/, '该保单已有理赔决定或期初累计金额，不能再录入。'],
-  [/^confirmation_needed$/, '须先核对并确认，本次未办理。'],
-  [/^task_open$/, '有待办尚未办结，本次未办理。请先处理待办。'],
-  [/^bill_has_faults$/, '账单有疑点，尚未上报。'],
-  [/^receipt_above_bill$/, '金额高于账单，尚未登记。请核对收费记录。'],
-  [/^facts_elsewhere$/, '其他保险公司可能已按不同的内容核定，本次未提交。请在医院系统中补全后重新上报账单，各保险公司都会收到。'],
-  [/^refund_differs$/, '退款金额与应退金额不符，尚未登记。请核对收费记录。'],
-  [/^already_voted$/, '本机构已表决，不能更改。'],
-  [/^proposal_(closed|expired)$/, '该提案已结束或已过期。如有需要，请重新提案。'],
-  [/^no_vote$/, '本机构没有验证节点，不参与表决。'],
-  [/^key_taken$/, '该密钥已被使用。请重新生成密钥。'],
-  [/^last_security_admin$/, '机构至少要有一名安全管理员。请先登记另一名。'],
-  [/^administrator_roles$/, '系统、安全、审计管理员不得兼任。请分别登记。'],
-];
-const OTHER_OF_NODE = '节点未受理此请求，原因见下方。';
+/** What happened and what to do, for any code. */
+export function textOfCode(code: string): string {
+  const message = messageOf(code);
+  return ofConsole[code] ?? (message ? inLanguage([message.join(''), message.join(' ')]) : words.unknownCode);
+}
 
 const sentence = (text: string) =>
   text.replace(/^[a-z]+ /, (word) => word.charAt(0).toUpperCase() + word.slice(1)).replace(/[^.?]$/, '$&.');
 
 type Description = { text: string; detail: string; original?: string };
 
-function describeInChinese({ code, message, whatToDo }: Problem): Description {
-  if (code === 'input') {
+function describeInChinese({ code, message, whatToDo }: Problem, cause?: string): Description {
+  if (code === 'input' && message) {
     // The user has switched the language since the page refused the input.
     const isEnglish = hasEnglishSentence(message) && !/[。，：]/.test(message);
     return isEnglish ? { text: '输入有误，请核对后重新提交。', detail: '', original: message } : { text: message, detail: '' };
   }
   if (ofConsole[code] && !hasEnglishSentence(message)) return { text: ofConsole[code], detail: message };
-  const cause = ofConsole[code] ?? causeOf(message);
-  const text = cause ?? OF_NODE.find(([codes]) => codes.test(code))?.[1] ?? OTHER_OF_NODE;
+  const text = ofConsole[code] ?? cause ?? textOfCode(code);
   const values = valuesIn(message, text);
   return {
     text,
@@ -389,18 +344,20 @@ function describeInChinese({ code, message, whatToDo }: Problem): Description {
   };
 }
 
-export function describeProblem(problem: Problem): Description {
-  // The user has seen its facts. Its message speaks of fingerprints.
-  if (problem.task) {
-    const text = problem.code === 'request_conflict' ? todoWords.factsChanged : todoWords.notAccepted;
-    return { text, detail: wordFor(kindWords, problem.task.kind) };
-  }
-  if (language.value === 'zh') return describeInChinese(problem);
-  const { code, message, whatToDo } = problem;
-  if (code === 'input') return { text: message, detail: '' };
+function describeInEnglish({ code, message, whatToDo }: Problem, cause?: string): Description {
+  if (code === 'input' && message) return { text: message, detail: '' };
   if (ofConsole[code]) return { text: ofConsole[code], detail: message };
-  const cause = causeOf(message);
   // The message can name the line or the item. The advice of its code would contradict the cause.
-  if (cause) return { text: cause, detail: `${message} (${code})` };
-  return { text: sentence(message || code), detail: sentence(whatToDo) };
+  if (cause) return { text: cause, detail: `${message} (${code})`.trim() };
+  return message ? { text: sentence(message), detail: sentence(whatToDo) } : { text: textOfCode(code), detail: `(${code})` };
+}
+
+export function describeProblem({ code, message, whatToDo, task }: Problem): Description {
+  // The user has seen its facts. Its message speaks of fingerprints.
+  if (task) {
+    const text = code === 'request_conflict' ? todoWords.factsChanged : todoWords.notAccepted;
+    return { text, detail: wordFor(kindWords, task.kind) };
+  }
+  const describe = language.value === 'zh' ? describeInChinese : describeInEnglish;
+  return describe(new Problem(code, withoutCommands(message), withoutCommands(whatToDo)), causeOf(message));
 }

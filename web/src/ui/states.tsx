@@ -50,7 +50,7 @@ export function ErrorNote({ error, retry }: { error?: Problem | null; retry?: ()
       <div class="row">
         <div class="grow">
           <p class="strong">
-            <NodeText of={text} />
+            <NodeText of={text} code={error.code} />
           </p>
           {detail && <p class="small soft">{detail}</p>}
           <Original text={original} />

@@ -40,7 +40,7 @@ test('the banner follows the votes without a reload, and leaves the buttons on',
   }
 });
 
-test('a write that needs the upgrade is sent once, and its refusal names the command in both languages', async () => {
+test('a write that needs the upgrade is sent once, and its refusal names no command in either language', async () => {
   const refused = nodeWith(3, 'upgrade_required');
   const writer = new Writer(sender(), 0);
   await writer.run((client) => client.send({ method: 'POST', target: '/v1/consents', body: {} }));
@@ -48,7 +48,7 @@ test('a write that needs the upgrade is sent once, and its refusal names the com
   const { error } = writer.value;
   assert.ok(error);
   language.set('zh');
-  assert.match(describeProblem(error).text, /尚未升级，本次未办理.*baolian gov upgrade/);
+  assert.match(describeProblem(error).text, /尚未升级，本次未办理。请安全管理员完成升级/);
   language.set('en');
-  assert.deepEqual(describeProblem(error), { text: REFUSAL.message, detail: '' });
+  assert.deepEqual(describeProblem(error), { text: REFUSAL.message.replace(/ A security.*/, ''), detail: '' });
 });

@@ -13,7 +13,9 @@ export const said = (sentence: Sentence) =>
   sentence[language.value].trim().replace(/^[a-z](?=[a-z]*[ :;])/, (first) => first.toUpperCase());
 
 /** Its Chinese form can quote the node's log. */
-export const Said = ({ of }: { of: Sentence }) => <NodeText of={language.value === 'zh' ? of.en : said(of)} zh={of.zh} />;
+export const Said = ({ of }: { of: Sentence }) => (
+  <NodeText of={language.value === 'zh' ? of.en : said(of)} zh={of.zh} forOperator />
+);
 
 /** For what changes without an event in the feed. */
 export function useRefresh(reload: () => void, everyMs = REFRESH_MS) {

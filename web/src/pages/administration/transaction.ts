@@ -23,7 +23,7 @@ async function deliver(signed: Uint8Array): Promise<string> {
   if (fate === 'open') throw new Problem('not_certified');
   if (fate === 'certified') return code;
   const name = ERRORS[error] ?? `error ${error}`;
-  throw new Problem(name, `the node did not accept the transaction: ${name}`, '', name === 'busy' ? 503 : 409);
+  throw new Problem(name, '', '', name === 'busy' ? 503 : 409);
 }
 
 /** A repeated request sends the same bytes, and those execute once. */
@@ -41,7 +41,7 @@ function transactionSender(): Send {
     if (code === 'applied') return code;
     sent.delete(selected.request_id);
     const text = selected.act === 'propose' && code === 'change_invalid' ? proposeWords.invalid : refusalWords[code];
-    throw text ? badInput(text) : new Problem(code, `the chain refused it: ${code}`, '', 409);
+    throw text ? badInput(text) : new Problem(code, '', '', 409);
   };
 }
 

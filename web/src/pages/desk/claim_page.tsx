@@ -84,7 +84,7 @@ function Doubts({ look }: { look: Look }) {
           words.youEnrolled
         ) : (
           <>
-            {words.cannotDecide} <NodeText of={obstacle.message} />
+            {words.cannotDecide} <NodeText of={obstacle.message} code={obstacle.code} />
           </>
         )}
       </Notice>

@@ -100,7 +100,7 @@ export const SimilarBills = ({ look }: { look: Look }) => (
         {other.bill && <OtherBill other={other} bill={other.bill} />}
         {other.obstacle && (
           <Notice tone="warn">
-            {similarWords.notOpened} <NodeText of={other.obstacle.message} />
+            {similarWords.notOpened} <NodeText of={other.obstacle.message} code={other.obstacle.code} />
           </Notice>
         )}
       </Fragment>

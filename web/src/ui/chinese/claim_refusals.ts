@@ -45,8 +45,16 @@ export const CLAIM_REFUSALS: Phrase[] = [
     "the patient's share can rise to {}. Wait",
     '本次未办理。保险公司须重新核定，患者应付金额最高可达 $1。请等待，或收取押金并填写累计实收金额。少收的部分，患者可能须退还保险公司。',
   ],
-  ['Another region settles this stay, and needs', '本次未办理。异地结算须如实登记收款，请填写患者累计实付金额。'],
-  ['does not know what is due for this stay', '本次未办理。系统无法确定应收金额，请填写患者累计实付金额。'],
+  [
+    'Another region settles this stay, and needs',
+    '本次未办理。异地结算须如实登记收款，请填写患者累计实付金额。',
+    'Nothing was done: another region settles this stay. Enter what the patient has paid in all.',
+  ],
+  [
+    'does not know what is due for this stay',
+    '本次未办理。系统无法确定应收金额，请填写患者累计实付金额。',
+    'Nothing was done: the node does not know what is due. Enter what the patient has paid in all.',
+  ],
   ['the refund is higher than the fall of the open amount, {}', '退款超过了个人负担金额的减少额（$1）。请核对。'],
   ['so the refund is at least {}. Send', '赔款已计入医院往来账，退款不得少于 $1。请先不填退款上报账单，再登记患者实付金额。'],
   [
@@ -132,12 +140,17 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['of the bill has not arrived', '这一版账单尚未送达。请重新调取，或选择其他版本。'],
   ['there is a newer version of the bill', '医院已更正账单。请重新打开核对。'],
   ['the policy year has changed since', '保单年度的累计金额已变动，请重新审核。'],
-  ['the policy year may give this claim another amount', '应赔金额可能有变，请先重算保单年度。'],
+  [
+    'the policy year may give this claim another amount',
+    '应赔金额可能有变，请先重算保单年度。',
+    'The policy year may give this claim another amount. Recompute the year first.',
+  ],
   ['First state those amounts with', '此决定可能涉及已在线下结清的款项。请先重算保单年度，并填写线下收付的金额。'],
   ['First book that money or undo', '此决定可能涉及已在线下结清的款项。请先入账或撤销线下结算，再重算保单年度，两项金额均填 0。'],
   [
     'may have been settled outside the network. State',
     '本年度可能有线下结清的款项。请填写尚未入账的线下支付和线下收回金额，没有的填 0。',
+    'Money of this year may have been settled outside the network. Enter what was paid and collected there and is not booked yet, or 0.',
   ],
   [
     '{} that were paid outside are not booked',

@@ -105,7 +105,11 @@ export const OTHER_REFUSALS: Phrase[] = [
   ['this node has no bills to count', '本节点尚未配置结算文件目录（lab_folder）。'],
   ['bills need an answer by one amount', '只有按一项金额（可加年龄）统计的答复才能生成账单。'],
   ['the name of a file of bills must end in', '账单文件须为 .csv、.xlsx、.json 或 .ndjson 格式。'],
-  ['use the command baolian product simulate', '账单过多，请用 baolian product simulate 测算。'],
+  [
+    'use the command baolian product simulate',
+    '账单过多。请减少账单，或请管理员在命令行测算。',
+    'These are too many bills for a page. Use fewer, or simulate on the command line.',
+  ],
   ['the files contain no bill', '文件中没有账单。'],
   ['this node is running another simulation', '另一项测算正在进行，请稍后重试。'],
   ['the sums are too large', '合计过大。请核对金额、权重和参保人数。'],

@@ -1,4 +1,5 @@
 // Remarks that the node joins into one message. A phrase spans its whole remark, so an unknown one beside it is noticed.
+// English stands here only where the remark's advice names a command or a flag.
 
 import type { Phrase } from './phrases';
 
@@ -18,6 +19,7 @@ export const REMARKS: Phrase[] = [
   [
     'the new stay goes to no other region…--region and --form',
     '新的就诊不会自动发往参保地。如患者在异地参保，请其重新签署授权书后再次结算。',
+    'the new stay goes to no other region. If the patient is insured in one, settle again with a new consent form',
   ],
   [
     "WARNING: the refund is {} below the fall of the bill…leave --paid'",
@@ -34,14 +36,17 @@ export const REMARKS: Phrase[] = [
   [
     "(do not collect twice: 'baolian counter show' says what is to be paid or paid back for it)",
     '请勿重复收费；请打开原就诊，查看应补收或应退还的金额。',
+    '(do not collect twice: the page of that stay says what is to be paid or paid back)',
   ],
   [
     "(if 'baolian counter show' lists a refund for it, set that off against the new stay)",
     '原就诊如有应退款项，请在本次结算中抵扣。',
+    '(if the page of that stay lists a refund, set that off against the new stay)',
   ],
   [
     "another person's stay has this number on these days…counter reverse {} --wrong-person'",
-    '同期另一人的就诊也使用了此住院号。如那次就诊登记错人，请将其冲红：baolian counter reverse $1 --wrong-person。',
+    '同期另一人的就诊也使用了此住院号。如那次就诊（$1）登记错人，请以此为由将其冲红。',
+    "another person's stay ($1) has this number on these days. If it named the wrong person, reverse it for that reason",
   ],
   [
     'a claim of this stay was withdrawn…consents for this stay',
@@ -57,10 +62,15 @@ export const REMARKS: Phrase[] = [
     "the chain takes no access that is older than 31 days…access lines' shows them",
     '31 天前的调阅无法再上链记到正确的人名下，已计为缺失；可在本院的原始记录中查看。',
   ],
+  [
+    'its member is not in `baolian member list`; the reader gets a code',
+    '成员列表中没有此人，调阅人以代号显示。',
+    'its member is not enrolled; the reader gets a code',
+  ],
   ['patient {} is left out: a correction has replaced this number', '患者 $1 的该证件号码此前已被更正，本次未导入。'],
   [
     'some lines came before with another patient…--replace',
-    '部分记录此前已按其他患者上传。如原患者有误，请运行 baolian access send --replace。',
+    '部分记录此前已按其他患者上传。如原患者有误，请管理员在命令行以替换方式重新上传。',
   ],
   ['another request has replaced this bill meanwhile…the right one', '该账单刚被另一次上报替换，请核对页面上的账单是否正确。'],
   ['the earlier bill of this stay is reversed', '原账单已冲红。'],
@@ -143,13 +153,13 @@ export const REMARKS: Phrase[] = [
   ],
   [
     'patient ids of {} are unassigned…baolian access issuers',
-    '$1 的患者编号尚未对应到人，名单中的相同编号可能是他人。请用 baolian access issuers 指定编号来源。',
+    '$1 的患者编号尚未对应到人，名单中的相同编号可能是他人。请管理员指定编号来源。',
   ],
   [
     'some ids stay in the list for another person…heading patient',
     '部分编号在其他来源下仍对应另一人。如有误，请按该来源或 patient 列重新上传。',
   ],
-  ['its action counts as {}; to change that…or ignored', '该操作按 $1 计。如需更改，请用命令行的 --column 指定。'],
+  ['its action counts as {}; to change that…or ignored', '该操作按 $1 计。如需更改，请管理员在命令行指定。'],
   ["no line below it is an access to a patient's data", '此后各行均不是对患者资料的调阅。'],
   [
     "lines from the future wait; check the system's clock and time zone",
