@@ -38,14 +38,15 @@ export const draftWords = defineWords({
   ],
 });
 
-const Remarks = ({ of }: { of: SentBill }) => (
-  <div class="row">
-    {of.preview_only && <span class="chip warn">{draftWords.previewOnly}</span>}
-    {of.reversed && <span class="chip warn">{draftWords.reversal}</span>}
-    {of.conflicts && <span class="chip warn">{draftWords.conflicts}</span>}
-    {of.replaces && !of.conflicts && <span class="chip">{draftWords.replaces}</span>}
-  </div>
-);
+const remarksOf = (of: SentBill) =>
+  (of.preview_only || of.reversed || of.conflicts || of.replaces) && (
+    <div class="row">
+      {of.preview_only && <span class="chip warn">{draftWords.previewOnly}</span>}
+      {of.reversed && <span class="chip warn">{draftWords.reversal}</span>}
+      {of.conflicts && <span class="chip warn">{draftWords.conflicts}</span>}
+      {of.replaces && !of.conflicts && <span class="chip">{draftWords.replaces}</span>}
+    </div>
+  );
 
 /** Each look at the list is recorded. So it does not follow the feed, and stays closed at an unattended counter. */
 export function SentBills({ onOpen }: { onOpen: (bill: SentBill) => void }) {
@@ -89,7 +90,7 @@ export function SentBills({ onOpen }: { onOpen: (bill: SentBill) => void }) {
                   { title: draftWords.days, cell: (row) => dayRange(row.admitted, row.discharged) },
                   { title: words.amount(), cell: (row) => amount(row.total_fen), class: 'num' },
                   { title: draftWords.arrived, cell: (row) => dayTime(row.arrived_ms) },
-                  { title: words.remark, cell: (row) => <Remarks of={row} /> },
+                  { title: words.remark, cell: remarksOf },
                 ]}
               />
               {found > drafts.length && <p class="padded small soft">{draftWords.shown(drafts.length, found)}</p>}

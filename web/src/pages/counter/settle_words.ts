@@ -46,6 +46,7 @@ export const settleWords = defineWords({
   previewLacks: ['未答复的保险公司没有计入，实际可能更少。', 'Insurers without an amount are not counted, so it may be less.'],
   asking: ['正在询问保险公司…', 'asking the insurers…'],
   about: (sum: string) => [`约 ${sum}`, `about ${sum}`],
+  canChange: ['可能变动', 'Can change'],
   expected: ['预计赔付', 'Expected'],
   ready: ['账单核对无误，可以结算', 'No fault found. Ready to settle'],
   otherPatient: ['患者与原账单不同，请先核实身份', 'The earlier bill names another patient. Check who this is'],

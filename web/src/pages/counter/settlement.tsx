@@ -103,7 +103,10 @@ function Sums({ split }: { split: Split }) {
     [settleWords.paidBefore, split.paid_is_assumed || (split.at_counter && !split.paid_fen) ? null : split.paid_fen],
     [settleWords.paysMore, split.patient_pays_more_fen],
     [settleWords.getsBack, split.patient_gets_back_fen || null],
-    [settleWords.certain, split.patient_gets_back_fen ? split.certain_fen : null],
+    [
+      settleWords.certain,
+      split.patient_gets_back_fen && split.certain_fen !== split.patient_gets_back_fen ? split.certain_fen : null,
+    ],
   ];
   return (
     <dl class="counter-sums">
@@ -301,7 +304,9 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
       <HomeNotice split={split} reload={reload} />
       {remark && (
         <Notice>
-          <NodeText of={remark} />
+          <p class="counter-sentence">
+            <NodeText of={remark} />
+          </p>
         </Notice>
       )}
       {split.reversed && <Notice tone="warn">{settleWords.reversed}</Notice>}

@@ -67,6 +67,7 @@ export function splitShares(split: Split): Share[] {
       kept > untransferred && settleWords.kept(amount(kept - untransferred)),
       isAgreed(one) && one.previewed_fen !== null && settleWords.previewed(amount(one.previewed_fen)),
     ]);
+    if (one.doubt) Object.assign(share, { state: settleWords.canChange, tone: 'warn' });
     const fen = advances[at];
     return fen ? { ...share, fen, sum: settleWords.about(amount(fen)) } : share;
   });

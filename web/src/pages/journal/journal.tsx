@@ -12,6 +12,7 @@ import {
   link,
   type PageProps,
   plainAmount,
+  session,
   shortId,
   today,
   usePages,
@@ -24,6 +25,8 @@ import { accountWords, journalWords as words } from './words';
 
 type Entry = GetAnswer<'/v1/journal'>['entries'][number];
 
+const nameOf = ({ member, member_name }: Entry) => member_name || (member === session.value?.member && session.value?.name);
+
 const columnsOf = (sum: (fen: number) => string, id: (whole: string) => string) => [
   { title: words.time, cell: (row: Entry) => dayTime(row.at_ms) },
   { title: words.subject, cell: (row: Entry) => row.number || id(row.claim ?? row.stay ?? '') },
@@ -35,7 +38,7 @@ const columnsOf = (sum: (fen: number) => string, id: (whole: string) => string) 
     cell: (row: Entry) => (row.amount_fen === undefined ? '–' : sum(row.amount_fen)),
   },
   { title: words.reference, cell: (row: Entry) => row.reference },
-  { title: words.member, cell: (row: Entry) => row.member_name || (row.member ? id(row.member) : words.node) },
+  { title: words.member, cell: (row: Entry) => nameOf(row) || (row.member ? id(row.member) : words.node) },
   { title: words.remark, cell: (row: Entry) => (row.reverses ? words.reversal : '') },
 ];
 
