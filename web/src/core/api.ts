@@ -12,7 +12,7 @@ type Answer<O> = O extends { responses: { 200: infer R } } ? Json<R> : unknown;
 type Query<O> = O extends { parameters: { query?: infer Q } } ? Q : never;
 type Names<P> = P extends `${string}{${infer Name}}${infer Rest}` ? Name | Names<Rest> : never;
 type Value = string | number | boolean | null | undefined;
-type Limits = Pick<Call, 'timeoutMs' | 'signal'>;
+type Limits = Pick<Call, 'timeoutMs' | 'signal' | 'findOutcome'>;
 type Options<P, More> = [Names<P>] extends [never]
   ? [options?: More & Limits]
   : [options: More & Limits & { path: Record<Names<P>, string | number> }];

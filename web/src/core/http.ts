@@ -1,13 +1,24 @@
 // One request to the node. Pages use the typed calls of api.ts.
 
 import { learnTime, now } from './clock';
+import { delivering } from './delivery';
 import type { KeyWorker } from './key_worker';
 import { Problem } from './problem';
 
 /** The node answers a write after 65 s at the latest. */
 const TIMEOUT_MS = 75_000;
 
-export type Call = { method: 'GET' | 'POST'; target: string; body?: object; timeoutMs?: number; signal?: AbortSignal };
+export type Call = {
+  method: 'GET' | 'POST';
+  target: string;
+  body?: object;
+  timeoutMs?: number;
+  signal?: AbortSignal;
+  /** For a route that keeps no outcome. After a lost answer and a refused repeat, it finds the first answer in the state. */
+  findOutcome?: () => Promise<object | undefined>;
+  /** Only `deliver` sets it. */
+  isDelivered?: boolean;
+};
 /** Returns the text of a successful answer, or throws a Problem. */
 export type Send = (call: Call) => Promise<string>;
 
@@ -48,11 +59,11 @@ export function problemOf(status: number, text: string): Problem {
 }
 
 export function sender(key?: KeyWorker): Send {
-  return async (call) => {
+  return delivering(async (call) => {
     let answer = await exchange(call, key);
     // The computer's clock may have jumped. The refusal has told the node's time.
     if (answer.status === 401) answer = await exchange(call, key);
     if (answer.status >= 300) throw problemOf(answer.status, answer.text);
     return answer.text;
-  };
+  });
 }

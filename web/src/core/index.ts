@@ -1,6 +1,7 @@
 export * from './api';
 export * from './clock';
 export * from './config';
+export * from './delivery';
 export * from './feed';
 export * from './files';
 export * from './format';

@@ -2,12 +2,10 @@
 
 import { useMemo } from 'preact/hooks';
 import { api, type Client, createClient } from './api';
-import { pause } from './clock';
+import { deliver, REPEAT_MS, randomHex } from './delivery';
 import type { Call, Send } from './http';
 import { asProblem, type Problem } from './problem';
 import { Store, useStore } from './store';
-
-const REPEAT_MS = 1000;
 
 /** `open`: sent, not confirmed yet. `stopped`: the request waits until the user gives `answer` to the facts in `error`. */
 type State = {
@@ -16,12 +14,15 @@ type State = {
   answer?: (isAccepted: boolean) => void;
 };
 type Task = (client: Client) => Promise<unknown>;
-export type Write = State & { busy: boolean; run: (task: Task) => Promise<void>; retry: () => void; reset: () => void };
+export type Write = State & {
+  busy: boolean;
+  /** An answer of the last task was lost, so counts of what is new can be those of the repeat. */
+  wasOpen: boolean;
+  run: (task: Task) => Promise<void>;
+  retry: () => void;
+  reset: () => void;
+};
 
-export const randomHex = (bytes: number) =>
-  Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, '0')).join('');
-
-const isOpen = ({ code }: Problem) => code === 'not_certified' || code === 'offline';
 const needsNewId = ({ status, code, message }: Problem) =>
   status === 409 || (code === 'timed_out' && message.includes('expired'));
 
@@ -34,6 +35,7 @@ export class Writer extends Store<State> {
   /** By request, until the task has succeeded. */
   readonly #ids = new Map<string, string>();
   #task: Task | undefined;
+  wasOpen = false;
 
   constructor(
     readonly send: Send,
@@ -50,6 +52,7 @@ export class Writer extends Store<State> {
   async run(task = this.#task) {
     if (this.busy || !task) return;
     this.#task = task;
+    this.wasOpen = false;
     this.set({ state: 'sending' });
     try {
       await task(createClient((call) => (call.method === 'POST' ? this.#postOrAsk(call) : this.send(call))));
@@ -77,24 +80,17 @@ export class Writer extends Store<State> {
   }
 
   async #post(call: Call): Promise<string> {
-    // A file takes no id: the node knows it by its content.
-    const isFile = call.body instanceof Uint8Array;
-    const request = JSON.stringify([call.target, isFile || call.body]);
+    const request = JSON.stringify([call.target, call.body instanceof Uint8Array || call.body]);
     const id = this.#ids.get(request) ?? randomHex(16);
     this.#ids.set(request, id);
-    for (let wasOpen = false; ; wasOpen = true) {
-      try {
-        return await this.send(isFile ? call : { ...call, body: { request_id: id, ...call.body } });
-      } catch (error) {
-        const problem = asProblem(error);
-        if (needsNewId(problem)) this.#ids.delete(request);
-        // A node that has just started is busy. That says nothing about what was sent before.
-        if (!isOpen(problem) && !(wasOpen && problem.code === 'busy')) throw problem;
-      }
+    const onOpen = () => {
+      this.wasOpen = true;
       this.set({ state: 'open' });
-      // The node seals and keeps each copy of a file.
-      await pause(isFile ? 3 * this.repeatMs : this.repeatMs);
-    }
+    };
+    return deliver(this.send, call, { id, onOpen, repeatMs: this.repeatMs }).catch((error) => {
+      if (needsNewId(error)) this.#ids.delete(request);
+      throw error;
+    });
   }
 }
 
@@ -104,6 +100,7 @@ export function useWrite(client = api): Write {
   return {
     ...useStore(writer),
     busy: writer.busy,
+    wasOpen: writer.wasOpen,
     run: (task) => writer.run(task),
     retry: () => void writer.run(),
     reset: () => void (writer.busy || writer.set({ state: 'idle' })),

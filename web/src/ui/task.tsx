@@ -10,6 +10,7 @@ import {
   type Problem,
   refreshCounts,
   type StaffTask,
+  useKept,
   useLoad,
   useWrite,
   wordFor,
@@ -79,7 +80,7 @@ type TaskProps = {
 
 export function OpenTask({ task: first, advice, needsNote, onlyShows, onAnswered, children }: TaskProps & { task: StaffTask }) {
   const [task, setTask] = useState(first);
-  const [note, setNote] = useState('');
+  const [note, setNote] = useKept(`task/${first.id}/note`, '');
   const write = useWrite();
   const answer = (choice: string) =>
     write.run(async (client) => {
@@ -89,6 +90,7 @@ export function OpenTask({ task: first, advice, needsNote, onlyShows, onAnswered
         setTask(asProblem(error).task ?? task);
         throw error;
       });
+      setNote('');
       refreshCounts();
       onAnswered?.();
     });

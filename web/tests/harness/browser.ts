@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { hasEnglishSentence } from '../../src/ui/chinese/phrases';
 import { noteClickListeners, watchChinese } from './in_page';
+import { loseAnswersOf, losses } from './lost_answers';
 import { net, PATIENCE_MS, setting } from './network';
 
 export const DESK = { width: 1440, height: 900 };
@@ -50,6 +51,7 @@ export async function newPage({ demo = false, language = 'en', ...options }: Opt
   context.on('page', watch);
   await context.addInitScript(noteClickListeners);
   await context.addInitScript(`(${watchChinese})(${hasEnglishSentence}, '${ENGLISH}')`);
+  if (losses.areOn) await loseAnswersOf(context);
   if (!demo) {
     await context.route('**/console/config.json', async (route) => {
       const response = await route.fetch();

@@ -1,6 +1,7 @@
 // Plays the stories that were imported before this file.
 
 import { browser, findings, net, stories, takePicture } from '.';
+import { losses } from './lost_answers';
 
 async function describeFailure(name: string, error: unknown) {
   findings.add(error instanceof Error ? (error.stack ?? error.message) : String(error));
@@ -18,12 +19,16 @@ async function describeFailure(name: string, error: unknown) {
 const wanted = new RegExp(process.env.BAOLIAN_STORY ?? '');
 const selected = stories.filter(({ name }) => wanted.test(name));
 let failures = 0;
-for (const { name, play } of selected) {
+for (const { name, play, losesAnswers } of selected) {
   await net.startStopped();
   findings.clear();
+  losses.areOn = losesAnswers ?? 'BAOLIAN_LOSSY' in process.env;
+  losses.kinds.clear();
   const startMs = Date.now();
   await play().catch((error) => describeFailure(name, error));
+  if (losesAnswers && losses.kinds.size === 0) findings.add('no answer was lost');
   console.log(`${findings.size ? 'FAILED' : 'ok'} ${((Date.now() - startMs) / 1000).toFixed(1)} s: ${name}`);
+  if (losses.kinds.size) console.log(`  lost answers: ${[...losses.kinds].join(' ')}`);
   for (const finding of findings) console.log(`  ${finding}`);
   if (findings.size) failures += 1;
   for (const context of browser.contexts()) await context.close();

@@ -1,4 +1,4 @@
-import { check, expectError, type Json, net, press, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, type Json, lossyStory, net, press, see, signIn, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 
@@ -14,7 +14,7 @@ async function paidStay(number: number, person: string, yuan: number): Promise<J
 
 const overpayments = async (): Promise<Json[]> => (await net.cli(ADJUSTER, 'claim', 'overpayments')).overpayments;
 
-story('an adjuster finds an overpaid year, books a part, and the next bill sets off the rest', async () => {
+lossyStory('an adjuster finds an overpaid year, books a part, and the next bill sets off the rest', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const first = await paidStay(411, person, 20000);
@@ -64,7 +64,7 @@ story('an adjuster finds an overpaid year, books a part, and the next bill sets 
   await waitFor('the end of the case', async () => (await overpayments()).length === 0);
 });
 
-story('after a revocation, a clerk confirms that the form is newer', async () => {
+lossyStory('after a revocation, a clerk confirms that the form is newer', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-a-registrar'];
   await net.enrol([person]);
   const [{ consent, grantee }] = (await net.cli('bureau-officer', 'consent', 'list', '--person', person)).consents;
@@ -84,7 +84,7 @@ story('after a revocation, a clerk confirms that the form is newer', async () =>
   await page.getByRole('row', { name: /Ready/ }).waitFor();
 });
 
-story('after a wrong person, a clerk records the refund of each person', async () => {
+lossyStory('after a wrong person, a clerk records the refund of each person', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-a-registrar'];
   await net.enrol([person]);
   const { encounter } = await paidStay(421, person, 20000);

@@ -1,6 +1,19 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, type Page, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import {
+  check,
+  expectError,
+  type Json,
+  lossyStory,
+  net,
+  type Page,
+  saveBy,
+  search,
+  see,
+  signIn,
+  story,
+  waitFor,
+} from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 const REVIEWER = 'insurer-a-reviewer';
@@ -79,9 +92,19 @@ async function paperAndRefusedItem(page: Page, claim: string) {
   await page.getByLabel(/^R2/).fill('');
   await page.getByLabel(/not paid.*整形/).fill('<b>整形项目</b>');
   await check(page, 'claim-more');
-  await button(page, 'Compute the payout').click();
+  await page.keyboard.press('Escape');
+  await see(page, 'does not count yet');
   await page.getByLabel('Reason').fill('已核对');
+  await menu(page, 'Letters');
+  await page.getByRole('heading', { name: 'Letters' }).waitFor();
+  await page.goBack();
+  await page.getByRole('radio', { name: 'Class C', checked: true }).waitFor();
+  assert.equal(await page.getByLabel('Reason').inputValue(), '已核对');
+  await button(page, 'More').click();
+  assert.equal(await page.getByLabel(/not paid.*整形/).inputValue(), '<b>整形项目</b>');
+  await button(page, 'Compute the payout').click();
   await button(page, 'Sign: pay CNY 10,800.00').click();
+  await see(page, 'The decision is on the chain');
   await reaches(claim, 'paid');
 }
 
@@ -122,12 +145,20 @@ async function exportClaims(page: Page, claim: string, person: string) {
   await button(page, 'Show details').click();
   await page.getByRole('row', { name: new RegExp(`${claim.slice(0, 8)}.*${person.slice(-4)} Paid.*10,800.00`) }).waitFor();
   await see(page, 'Access recorded');
-  assert.match(await saved(page, 'Export with details'), new RegExp(`${claim},.*\\*${person.slice(-4)},Paid,10800.00`));
+  await button(page, 'Add up the payouts').click();
+  const sum = await page.getByText(/^Payouts of \d+ claims/).textContent();
+  const detailed = await saved(page, 'Export with details');
+  assert.match(detailed, new RegExp(`${claim},.*\\*${person.slice(-4)},Paid,10800.00`));
+  const yuan = [...detailed.matchAll(/,(\d+\.\d\d),/g)].reduce((all, [, one]) => all + Number(one), 0);
+  assert.equal(/CNY ([\d,.]+)\./.exec(sum ?? '')?.[1]?.replaceAll(',', ''), yuan.toFixed(2));
 }
 
 async function closeMonth(page: Page, claim: string) {
   const { policy, reporter_name } = await net.get(ADJUSTER, `/v1/claims/${claim}`);
   await menu(page, 'Payments');
+  await found(page).waitFor();
+  assert.equal(await page.getByRole('searchbox').inputValue(), claim.slice(0, 8));
+  await search(page, '');
   await button(page, 'Send all open').click();
   await see(page, 'No payment is open');
   assert.equal(await page.getByRole('main').getByText('10,800.00').count(), 0);
@@ -156,6 +187,7 @@ async function closeMonth(page: Page, claim: string) {
   await search(page, '999999197903120001');
   await see(page, 'This is no valid ID number');
   await search(page, policy.slice(0, 8));
+  await page.getByRole('row', { name: new RegExp(`${policy.slice(0, 8)}.*in force`) }).waitFor();
   await see(page, claim.slice(0, 8));
 }
 
@@ -177,7 +209,7 @@ async function upholdReview(page: Page, claim: string) {
   await see(page, 'The bill gives the same payout');
 }
 
-story("a claims officer's month takes no command", async () => {
+lossyStory("a claims officer's month takes no command", async () => {
   const { claim, person } = await newClaim(
     [
       ['进口耗材', 30000, null],
@@ -186,6 +218,7 @@ story("a claims officer's month takes no command", async () => {
     'waiting_paper',
   );
   const page = await signIn(ADJUSTER, '#/claims');
+  expectError(page, /404.*decision/);
   await paperAndRefusedItem(page, claim);
   await postLetters(page, claim, person);
   await closeMonth(page, claim);
@@ -219,7 +252,7 @@ story("a claims officer's month takes no command", async () => {
   await page.getByText('重复投保').waitFor({ state: 'detached' });
 });
 
-story('two adjusters decide a claim with a doubt, with one access each, as on the command line', async () => {
+lossyStory('two adjusters decide a claim with a doubt, with one access each, as on the command line', async () => {
   await net.call('support.live_stays.publish_code_map');
   const { claim } = await newClaim(DRUG_BILL, 'in_review', 2280);
   const { claim: twin } = await newClaim(DRUG_BILL, 'in_review', 2280);
@@ -234,8 +267,8 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
     '2=90000.00',
   );
   const first = await signIn(ADJUSTER, '#/todo');
-  const signatures: string[] = [];
-  first.on('request', (request) => request.url().endsWith('/decision') && signatures.push(request.url()));
+  const signatures = new Set<string>();
+  first.on('request', (request) => request.url().endsWith('/decision') && signatures.add(request.postDataJSON().request_id));
   await openCase(first, claim, 'Decide');
   await see(first, 'R1 or R2?');
   assert.equal(await first.getByRole('radio', { checked: true }).count(), 0);
@@ -274,7 +307,7 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
   await see(first, 'differs in: sum');
   await button(first, 'Sign: pay').dblclick();
   await see(first, 'Another adjuster now finds the claim');
-  assert.equal(signatures.length, 1);
+  assert.equal(signatures.size, 1);
 
   const second = await signIn(REVIEWER, '#/todo');
   await openCase(second, claim, 'second signature');
@@ -285,7 +318,11 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
   const { record } = await net.get(ADJUSTER, `/v1/claims/${claim}`);
   const { accesses } = await net.cli('insurer-a-compliance', 'audit', 'record', record);
   assert.equal(accesses.filter((one: Json) => one.read_by === 'person').length, 2);
+  await openCase(second, twin, 'second signature');
+  await button(second, 'Sign: pay CNY 59,430.00').waitFor();
   await net.cli(REVIEWER, 'claim', 'review', twin, '--proposal', content_hash);
+  await see(second, 'This claim has changed');
+  await button(second, 'Sign: pay').waitFor({ state: 'detached' });
   assert.deepEqual(await history(claim), await history(twin));
 });
 

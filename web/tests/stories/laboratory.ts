@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { check, net, type Page, press, see, signIn, story } from '../harness';
+import { check, lossyStory, net, type Page, press, see, signIn } from '../harness';
 import { switchLanguage } from '../harness/in_page';
 
 const ACTUARY = 'insurer-a-adjuster';
@@ -19,7 +19,7 @@ async function agreedCounts(page: Page, text: string) {
 
 const thousands = (counts: number[]) => counts.map((persons) => Math.abs(Math.round(persons / 1000)));
 
-story('an actuary asks the laboratory, the bureau approves, and the answer opens the designer', async () => {
+lossyStory('an actuary asks the laboratory, the bureau approves, and the answer opens the designer', async () => {
   const year = (await net.get(ACTUARY, '/v1/lab/questions')).allowed.last_year;
   const month = (n: number) => `${year}-${String((n % 12) + 1).padStart(2, '0')}`;
   const lines = (age: number, yuan: number, persons: number) =>

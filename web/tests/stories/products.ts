@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, net, type Page, press, saveBy, search, see, signIn, story } from '../harness';
+import { check, expectError, lossyStory, net, type Page, press, saveBy, search, see, signIn } from '../harness';
 
 const OFFICER = 'insurer-b-registrar';
 const NAME = { zh: '天一甬宁保（示例）', en: 'Tianyi Yongning (example)' };
@@ -9,7 +9,7 @@ const dayIn = (days: number) => new Date(Date.now() + days * 86_400_000).toISOSt
 const select = (page: Page, label: string, text: string) =>
   page.getByLabel(label).setInputFiles({ name: 'tyynb.json', mimeType: 'application/json', buffer: Buffer.from(text) });
 
-story('an actuary checks a product, tries it on a bill and publishes two versions', async () => {
+lossyStory('an actuary checks a product, tries it on a bill and publishes two versions', async () => {
   const terms = { ...JSON.parse(readFileSync('examples/products/tyynb-demo-2026.json', 'utf8')), name: NAME, to: dayIn(3) };
   const page = await signIn(OFFICER, '#/products');
   await select(page, 'Open a product file', JSON.stringify(terms).replace('"0.8"', '"80%"'));
@@ -47,7 +47,7 @@ story('an actuary checks a product, tries it on a bill and publishes two version
   await check(page, 'products');
 });
 
-story('an officer enrols a person with past cover, and the consent gets its effect', async () => {
+lossyStory('an officer enrols a person with past cover, and the consent gets its effect', async () => {
   const [person, other] = [net.newPerson(), net.newPerson()];
   const product = await net.product('insurer-b', { from: dayIn(-60) });
   const page = await signIn(OFFICER, `#/enrolment/${product}/1`);
@@ -70,7 +70,7 @@ story('an officer enrols a person with past cover, and the consent gets its effe
   await page.getByLabel('Send a signed file').setInputFiles(await saveBy(bureau, 'Sign: allow past cover for 1 person'));
   await page.getByRole('row', { name: /No evidence that the person agreed 2/ }).waitFor();
   await press(page, 'Ask the attestor again');
-  await see(page, 'Confirmed now');
+  await see(page, 'The attestor was asked again');
   await check(page, 'enrolment');
 
   const scope = {

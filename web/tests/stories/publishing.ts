@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import { check, lossyStory, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
 
 const OFFICER = 'insurer-a-registrar';
 const ADJUSTER = 'insurer-a-adjuster';
@@ -34,6 +34,8 @@ story('an actuary compares two designs over past bills and publishes one', async
   assert.ok(await page.getByRole('button', { name: 'Publish design B' }).isDisabled());
   await fill(page, 'End of tier 1', '20,000');
   await fill(page, 'Ratio of tier 1', '20');
+  await fill(page, 'Ratio of tier 2', '0.8');
+  await see(page, 'Type a percentage such as 80%');
   await fill(page, 'Ratio of tier 2', '80%');
   await see(page, 'Above 48,000 design B pays more');
 
@@ -67,6 +69,9 @@ story('an actuary compares two designs over past bills and publishes one', async
   const { groups, classes } = JSON.parse(readFileSync(await saveBy(page, 'Save the file'), 'utf8'));
   assert.deepEqual(groups[0].pre_existing_tiers[1], { above: '20000.00', ratio: '0.5' });
   assert.deepEqual([groups[0].amount, classes[1].premium], ['6000.00', '60.00']);
+  await menu(page, 'Products');
+  await page.getByRole('button', { name: 'Design a product' }).waitFor();
+  assert.equal(await page.getByText('your draft').count(), 0);
 });
 
 story('an actuary adds liabilities and an exclusion', async () => {
@@ -93,7 +98,7 @@ story('an actuary adds liabilities and an exclusion', async () => {
   assert.deepEqual(excluded_diagnoses, [{ system: '', first: 'Z41', last: 'Z41' }]);
 });
 
-story('two insurers share a product with a list', async () => {
+lossyStory('two insurers share a product with a list', async () => {
   const terms = JSON.parse(example('students'));
   terms.sharers = [{ institution: await net.institution('insurer-b'), share: '0.3' }];
   terms.provenance.push({ path: 'sharers', kind: 'assumed', source: 'for this test' });
@@ -135,8 +140,7 @@ async function act(page: Page, person: string, action: string) {
 }
 
 async function send(page: Page, signed: string) {
-  await search(page, '');
-  await page.getByLabel('Send a signed file').setInputFiles(signed);
+  await Promise.all([page.waitForResponse('**/changes/send'), page.getByLabel('Send a signed file').setInputFiles(signed)]);
   await see(page, '1 policy changed');
 }
 
@@ -148,7 +152,24 @@ function publishForEmployees(days: number) {
   return net.call('publish', { ...terms, ...changes }, 'insurer-a');
 }
 
-story("an officer imports an employer's list, and changes its policies", async () => {
+async function recordPremium(page: Page) {
+  await menu(page, 'Policies');
+  await fill(page, 'Employer or school', 'Harbour Works');
+  await page.getByLabel('State').selectOption('pending');
+  await press(page, 'Premium received');
+  await press(page, 'Record the premium');
+  await see(page, 'The premium is recorded');
+  await press(page, 'Close');
+  await see(page, 'No policy fits');
+  await menu(page, 'Products');
+  await page.getByRole('button', { name: 'Design a product' }).waitFor();
+  await page.goBack();
+  await see(page, 'No policy fits');
+  assert.equal(await page.getByLabel('Employer or school').inputValue(), 'Harbour Works');
+  await page.getByLabel('State').selectOption('');
+}
+
+lossyStory("an officer imports an employer's list, and changes its policies", async () => {
   const product = await publishForEmployees(30);
   const [leaves, dies, waits, heir] = [net.newPerson(), net.newPerson(), net.newPerson(), net.newPerson()];
   const list = `姓名,身份证号,缴费方式\n张一,${leaves},单位\n李二,${dies},单位\n王三,${waits},个人账户\n赵四,9.99999E+17,单位\n合计,4,`;
@@ -161,21 +182,19 @@ story("an officer imports an employer's list, and changes its policies", async (
   await see(page, 'nobody is enrolled yet: 3 persons can be insured, 1 line refused');
   assert.deepEqual((await net.get(OFFICER, `/v1/policies?product=${product}`)).policies, []);
   await press(page, 'Enrol 3 persons');
-  await row(page, /^4 waits for the premium.*王三/).waitFor();
+  await see(page, 'has no result yet');
+  await see(page, 'Imported: 3 persons insured, 1 line refused');
+  await row(page, /^4 .*王三/).waitFor();
   await row(page, /^5 refused.*spreadsheet.*赵四/).waitFor();
   await check(page, 'import');
   assert.equal(readFileSync(await saveBy(page, 'Save the refused lines'), 'latin1').slice(0, 2), 'PK');
 
-  await menu(page, 'Policies');
-  await fill(page, 'Employer or school', 'Harbour Works');
-  await page.getByLabel('State').selectOption('pending');
-  await press(page, 'Premium received');
-  await press(page, 'Record the premium');
-  await see(page, 'The premium is recorded');
-  await press(page, 'Close');
-  await see(page, 'No policy fits');
+  await recordPremium(page);
 
   const bureau = await signIn('bureau-officer', '#/past-cover');
+  await act(page, waits, 'End');
+  assert.equal(await page.getByLabel('Why it ends').inputValue(), 'request');
+  await press(page, 'Close');
   await act(page, leaves, 'End');
   await fill(page, 'Last day of cover', dayIn(5));
   await fill(page, 'Number of the signed form', 'L-4');
@@ -189,9 +208,9 @@ story("an officer imports an employer's list, and changes its policies", async (
   await page.getByLabel('Why it ends').selectOption('death');
   await fill(page, 'Number of the certificate', 'D-17');
   await send(page, await approve(page, bureau, new RegExp(`${dies}.*Death.*D-17`)));
-  await fill(page, 'Employer or school', 'Harbour Works');
-  await press(page, 'Filter');
-  await row(page, /ended early/)
+  await search(page, '');
+  await row(page, new RegExp(`ends early on ${dayIn(5)}`)).waitFor();
+  await row(page, /ended early|ends early/)
     .nth(1)
     .waitFor();
   await check(page, 'policy-list');
@@ -212,7 +231,7 @@ story("an officer imports an employer's list, and changes its policies", async (
   await check(bureau, 'figures');
 });
 
-story("a bureau records agreements, and an insurer a bank's list", async () => {
+lossyStory("a bureau records agreements, and an insurer a bank's list", async () => {
   const product = await publishForEmployees(31);
   const [paid, short, failed] = [net.newPerson(), net.newPerson(), net.newPerson()];
   const bureau = await signIn('bureau-officer', '#/agreed');

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
-import { check, net, press, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, lossyStory, net, press, see, signIn, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 
-story('a bureau publishes a code table, and an adjuster chooses a candidate', async () => {
+lossyStory('a bureau publishes a code table, and an adjuster chooses a candidate', async () => {
   const file = `${net.root}/对照表.csv`;
   writeFileSync(file, '国临版编码,医保版编码,医保版名称\nD38.199,D14.300,肺良性肿瘤\nD38.199,Q33.000,先天性囊性肺\nR69.x99,,\n');
   const bureau = await signIn('bureau-compliance', '#/code-maps');
@@ -28,6 +28,8 @@ story('a bureau publishes a code table, and an adjuster chooses a candidate', as
   await page.getByRole('radio', { name: '肺良性肿瘤' }).check();
   await page.getByLabel('Reason').fill('已核对病理报告');
   await check(page, 'claim-candidates');
+  expectError(page, /404.*decision/);
   await press(page, 'Sign: pay CNY 1,000.00');
+  await see(page, 'The decision is on the chain');
   await waitFor('the claim is decided', async () => !(await isInReview()));
 });

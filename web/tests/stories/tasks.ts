@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, type Page, press, saveBy, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, type Json, lossyStory, net, type Page, press, saveBy, see, signIn, waitFor } from '../harness';
 
 const CLERK = 'hospital-b-registrar';
 const ADJUSTER = 'insurer-b-adjuster';
@@ -14,54 +14,57 @@ const totalOf = async (stay: string) => (await net.get(CLERK, `/v1/stays/${stay}
 const billOf = (number: number, person: string, yuan: number): Promise<Json> =>
   net.call('support.insured_stays.settled_bundle', number, person, [['自费材料', yuan, 'C']], {});
 
-story('a clerk says which bill is the newest; the older one is then superseded, and only its stay leads back to it', async () => {
-  const person = net.newPerson();
-  await net.enrol([person], 'insurer-b');
-  const [first, second] = [await billOf(501, person, 20000), await billOf(501, person, 23000)];
-  const [, { stay }] = await net.post(CLERK, '/v1/counter/settle?wait_ms=30000', first);
-  await net.post(CLERK, '/v1/discharges', second);
+lossyStory(
+  'a clerk says which bill is the newest; the older one is then superseded, and only its stay leads back to it',
+  async () => {
+    const person = net.newPerson();
+    await net.enrol([person], 'insurer-b');
+    const [first, second] = [await billOf(501, person, 20000), await billOf(501, person, 23000)];
+    const [, { stay }] = await net.post(CLERK, '/v1/counter/settle?wait_ms=30000', first);
+    await net.post(CLERK, '/v1/discharges', second);
 
-  const page = await signIn(CLERK, '#/todo');
-  await follow(page, /Which bill is the newest.*00501/);
-  const candidate = page.locator('.task-candidates > *', { hasText: '23,000.00' });
-  await candidate.getByText('not reported').waitFor();
-  await check(page, 'todo');
-  assert.equal(await totalOf(stay), 2_000_000);
-  await candidate.getByRole('button', { name: 'This bill is right' }).click();
-  await see(page, 'The task is answered');
-  await waitFor('the correction', async () => (await totalOf(stay)) === 2_300_000);
+    const page = await signIn(CLERK, '#/todo');
+    await follow(page, /Which bill is the newest.*00501/);
+    const candidate = page.locator('.task-candidates > *', { hasText: '23,000.00' });
+    await candidate.getByText('not reported').waitFor();
+    await check(page, 'todo');
+    assert.equal(await totalOf(stay), 2_000_000);
+    await candidate.getByRole('button', { name: 'This bill is right' }).click();
+    await see(page, 'The task is answered');
+    await waitFor('the correction', async () => (await totalOf(stay)) === 2_300_000);
 
-  await follow(page, 'Settle a discharge');
-  const old = fileOf('old.json', JSON.stringify(first));
-  await page.locator('input[type=file]').setInputFiles(old);
-  await see(page, 'This bill is superseded');
-  await page.locator('dl', { hasText: /version 2CNY 23,000.00.*CNY 20,000.00/ }).waitFor();
-  assert.equal(await page.getByRole('button', { name: /^Settle|^Correct|report/i }).count(), 0);
-  await check(page, 'superseded');
+    await follow(page, 'Settle a discharge');
+    const old = fileOf('old.json', JSON.stringify(first));
+    await page.locator('input[type=file]').setInputFiles(old);
+    await see(page, 'This bill is superseded');
+    await page.locator('dl', { hasText: /version 2CNY 23,000.00.*CNY 20,000.00/ }).waitFor();
+    assert.equal(await page.getByRole('button', { name: /^Settle|^Correct|report/i }).count(), 0);
+    await check(page, 'superseded');
 
-  await follow(page, 'Open the stay');
-  await press(page, 'Replace the bill');
-  expectError(page, /409|422/);
-  await page.getByLabel('Select the file').setInputFiles(fileOf('other.json', JSON.stringify(await billOf(502, person, 100))));
-  await see(page, 'has only the bill of');
-  await page.getByLabel('Select the file').setInputFiles(old);
-  await page.locator('dialog dl', { hasText: /CNY 23,000.00.*CNY 20,000.00/ }).waitFor();
-  await press(page, 'Replace version 2');
-  await page.getByRole('dialog', { name: 'Which bill is the newest?' }).waitFor();
-  await check(page, 'stopped');
-  await press(page, 'The selected bill is right');
-  await see(page, 'version 3');
-  assert.equal(await totalOf(stay), 2_000_000);
+    await follow(page, 'Open the stay');
+    await press(page, 'Replace the bill');
+    expectError(page, /409|422/);
+    await page.getByLabel('Select the file').setInputFiles(fileOf('other.json', JSON.stringify(await billOf(502, person, 100))));
+    await see(page, 'has only the bill of');
+    await page.getByLabel('Select the file').setInputFiles(old);
+    await page.locator('dialog dl', { hasText: /CNY 23,000.00.*CNY 20,000.00/ }).waitFor();
+    await press(page, 'Replace version 2');
+    await page.getByRole('dialog', { name: 'Which bill is the newest?' }).waitFor();
+    await check(page, 'stopped');
+    await press(page, 'The selected bill is right');
+    await see(page, 'version 3');
+    assert.equal(await totalOf(stay), 2_000_000);
 
-  await press(page, /^More$/);
-  await follow(page, 'Inbox');
-  await row(page, /00501 outdated/)
-    .first()
-    .waitFor();
-  await check(page, 'inbox');
-});
+    await press(page, /^More$/);
+    await follow(page, 'Inbox');
+    await row(page, /00501 outdated/)
+      .first()
+      .waitFor();
+    await check(page, 'inbox');
+  },
+);
 
-story('a task whose facts have changed takes no answer, and shows the new ones', async () => {
+lossyStory('a task whose facts have changed takes no answer, and shows the new ones', async () => {
   const person = net.newPerson();
   for (const yuan of [1000, 2000]) await net.post(CLERK, '/v1/discharges', await billOf(503, person, yuan));
   const page = await signIn(CLERK, '#/todo');
@@ -76,7 +79,7 @@ story('a task whose facts have changed takes no answer, and shows the new ones',
   await page.getByRole('link', { name: /00503/ }).waitFor({ state: 'detached' });
 });
 
-story('an amount above the bill is recorded only after its facts, and the journal has each movement', async () => {
+lossyStory('an amount above the bill is recorded only after its facts, and the journal has each movement', async () => {
   const person = net.newPerson();
   const [, { stay }] = await net.post(CLERK, '/v1/counter/settle?wait_ms=30000', await billOf(504, person, 5000));
   const page = await signIn(CLERK, `#/stays/${stay}`);
@@ -98,7 +101,7 @@ story('an amount above the bill is recorded only after its facts, and the journa
   assert.match(readFileSync(await saveBy(page, 'Save as CSV'), 'utf8'), /00504,Patient,Cash,1000.00,/);
 });
 
-story('a transfer that came back is not shown as paid until it is sent again', async () => {
+lossyStory('a transfer that came back is not shown as paid until it is sent again', async () => {
   const person = net.newPerson();
   await net.enrol([person], 'insurer-b');
   const [{ claim }] = (await net.reportStay(person, [['自费材料', 30000, 'C']])).claims;
@@ -121,7 +124,7 @@ story('a transfer that came back is not shown as paid until it is sent again', a
   await waitFor('the second payment', async () => (await states()).some((one: string) => /paid|posted/.test(one)));
 });
 
-story('a bureau imports deaths with a saved sender, and the old list does not undo a correction', async () => {
+lossyStory('a bureau imports deaths with a saved sender, and the old list does not undo a correction', async () => {
   const [dead, alive] = [net.newPerson(), net.newPerson()];
   const list = fileOf('deaths.csv', `身份证号,某日,回访\n${dead},2026-03-01,是\n${alive},2026-03-02,否\n`);
   const page = await signIn('bureau-officer', '#/deaths');

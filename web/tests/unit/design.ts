@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { config } from '../../src/core';
 import { extended, lastCrossing } from '../../src/pages/products/curve_lines';
+import { type Product, toldApart } from '../../src/pages/products/data';
 import { type Design, faultsOf, fileOf, listFilesOf, parseRatio } from '../../src/pages/products/design';
 import { addLiability, arrange, takenBy } from '../../src/pages/products/design_structure';
 
@@ -75,8 +76,16 @@ test('the file has the terms that the form shows', () => {
 });
 
 test('a percentage is read exactly or refused', () => {
-  assert.deepEqual(['70', '７０.５ ％', '0.0001%', '100%', '57%'].map(parseRatio), ['0.7', '0.705', '0.000001', '1', '0.57']);
-  for (const typed of ['', '-5', '1e2', '0.00001', '70%%']) assert.equal(parseRatio(typed), null, typed);
+  assert.deepEqual(['70', '７０.５ ％', '0.0001%', '100%', '57%', '0.8%', '0'].map(parseRatio), [
+    '0.7',
+    '0.705',
+    '0.000001',
+    '1',
+    '0.57',
+    '0.008',
+    '0',
+  ]);
+  for (const typed of ['', '-5', '1e2', '0.00001', '70%%', '0.8', '1']) assert.equal(parseRatio(typed), null, typed);
 });
 
 test('a shorter curve goes on to its limit, and two curves cross once', () => {
@@ -86,4 +95,14 @@ test('a shorter curve goes on to its limit, and two curves cross once', () => {
   const tiers = curve([0, 0], [6000, 0], [20_000, 2800], [100_000, 66_800]);
   assert.deepEqual(lastCrossing(tiers, curve([0, 0], [12_000, 0], [100_000, 61_600])), { expense: 48_000, higher: 0 });
   assert.equal(lastCrossing(tiers, tiers), undefined);
+});
+
+test('only products that share a name get their number', () => {
+  const named = (product: string, ...names: string[]) =>
+    ({ product, versions: names.map((en) => ({ name: { zh: en, en } })) }) as Product;
+  const products = toldApart([named('aaaaaaaa11', 'Care'), named('bbbbbbbb22', 'Care'), named('cccccccc33', 'Own', 'Own')]);
+  assert.deepEqual(
+    products.flatMap(({ versions }) => versions.map(({ name }) => name?.en)),
+    ['Care · aaaaaaaa', 'Care · bbbbbbbb', 'Own', 'Own'],
+  );
 });

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import sodium from 'libsodium-wrappers-sumo';
 import { encode } from '../../../tests/verifier/codec.mjs';
 import { AccountsSettle, ClaimsDecide } from '../../../tests/verifier/operations.mjs';
+import { hasDecided, type Look, otherDoubts, type Payout } from '../../src/pages/desk/model';
 import { differences, monthAfter } from '../../src/pages/desk/month_end';
 import { accountConfirmation } from '../../src/worker/accounts';
 import { decision } from '../../src/worker/decision';
@@ -123,4 +124,29 @@ test('a month differs from the chain in each payment that does, even if the tota
     ['open', 'other', 'unread', 'late'],
   );
   assert.equal(monthAfter('2026-12', 1), '2027-01');
+});
+
+test('a payout is large only while the selection needs two persons', () => {
+  const doubtsOf = (selected?: object) =>
+    otherDoubts({ doubts: [{ code: 'payout_large' }], questions: [], selected } as unknown as Look);
+  assert.deepEqual(
+    [undefined, { persons_needed: 2 }, { persons_needed: 1 }].map((one) => doubtsOf(one).length),
+    [1, 1, 0],
+  );
+});
+
+test("after a lost answer, neither a colleague's decision nor an earlier one counts as the own", () => {
+  const payout = { outcome: 'payable', payable_fen: 100 } as Payout;
+  const look = (...signers: string[]) =>
+    ({ decisions: signers.map((one, at) => ({ ...payout, number: at + 1, adjusters: [one] })) }) as Look;
+  const isOwn = (now: Look, signed = payout) => hasDecided(look('me'), now, 'me', signed);
+  assert.deepEqual(
+    [
+      isOwn(look('me', 'me')),
+      isOwn(look('me')),
+      isOwn(look('me', 'other')),
+      isOwn(look('me', 'me'), { ...payout, payable_fen: 99 }),
+    ],
+    [true, false, false, false],
+  );
 });

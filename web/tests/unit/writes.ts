@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { type Call, type Client, Problem, type StaffTask, Writer } from '../../src/core';
+import { type Call, type Client, delivering, isWrite, Problem, type StaffTask, sender, Writer } from '../../src/core';
 
 /** A writer whose node first answers with these errors. */
 function failing(...problems: Problem[]) {
@@ -83,4 +84,71 @@ test('a file takes the fingerprint in its address', async () => {
 test('nothing is repeated that the user declines, or for which the page sent its own fingerprint', async () => {
   for (const { calls, state } of [await stopping(['f1'], [false], {}), await stopping(['f2'], [], { accept: 'f1' })])
     assert.deepEqual([calls.length, state], [1, 'failed']);
+});
+
+/** Sends past any Writer, to a node with these answers. */
+async function sendBare(call: Omit<Call, 'method'>, ...answers: (Problem | object)[]) {
+  const ids: unknown[] = [];
+  const send = delivering(async ({ body }) => {
+    ids.push((body as { request_id?: string }).request_id);
+    const answer = answers.shift();
+    if (answer instanceof Problem) throw answer;
+    return JSON.stringify(answer);
+  }, 0);
+  const result = await send({ method: 'POST', body: {}, ...call }).then(JSON.parse, ({ code }: Problem) => code);
+  return [result, ids.map((id) => id && ids.indexOf(id))];
+}
+const lost = new Problem('offline');
+
+test('a write is repeated also without a Writer, and a question is not', async () => {
+  assert.deepEqual(await sendBare({ target: '/v1/phones' }, lost, { height: 7 }), [{ height: 7 }, [0, 0]]);
+  assert.deepEqual(await sendBare({ target: '/v1/phones/query' }, lost), ['offline', [undefined]]);
+});
+
+test('the sender of every client gives a write its request id', async (context) => {
+  const fetched = context.mock.method(globalThis, 'fetch', async () => new Response('{}'));
+  Object.assign(globalThis, { location: { origin: 'http://node' } });
+  context.after(() => Reflect.deleteProperty(globalThis, 'location'));
+  await sender()({ method: 'POST', target: '/v1/phones', body: {} });
+  assert.match(String(fetched.mock.calls[0]?.arguments[1]?.body), /"request_id":"[0-9a-f]{32}"/);
+});
+
+test('a refusal after a lost answer holds only if the state lacks the outcome', async () => {
+  const [target, gone] = ['/v1/claims/aa/decision', new Problem('not_found', '', '', 404)];
+  const found = async () => ({ outcome: 'decided' });
+  assert.deepEqual(await sendBare({ target, findOutcome: found }, lost, gone), [{ outcome: 'decided' }, [0, 0]]);
+  assert.deepEqual(await sendBare({ target, findOutcome: found }, gone), ['not_found', [0]]);
+  assert.deepEqual(await sendBare({ target, findOutcome: async () => undefined }, lost, gone), ['not_found', [0, 0]]);
+  assert.deepEqual(await sendBare({ target: '/v1/tokens' }, lost, new Problem('already_exists', '', '', 409)), ['input', [0, 0]]);
+});
+
+test('a record whose content was lost is opened again, unless the access was denied', async () => {
+  const [target, content, denied] = ['/v1/records/aa/read', { content_base64: 'AA==' }, { repeated: true, outcome: 'denied' }];
+  assert.deepEqual(await sendBare({ target }, lost, { repeated: true, outcome: 'read' }, content), [content, [0, 0, 2]]);
+  assert.deepEqual(await sendBare({ target }, lost, denied), [denied, [0, 0]]);
+});
+
+test('no route that sends a transaction counts as a question', () => {
+  const { paths, components } = JSON.parse(readFileSync('docs/openapi.json', 'utf8'));
+  const sending = Object.keys(paths).filter((path) => {
+    const schema = paths[path].post?.responses[200]?.content?.['application/json']?.schema;
+    return (schema?.$ref ? components.schemas[schema.$ref.split('/').at(-1)] : schema)?.properties?.tx_id;
+  });
+  assert.ok(sending.length > 20);
+  assert.deepEqual(
+    sending.filter((target) => !isWrite({ method: 'POST', target })),
+    [],
+  );
+});
+
+test('no page has its own way to the node', () => {
+  const filesIn = (folder: string): string[] =>
+    readdirSync(folder, { withFileTypes: true }).flatMap((one) =>
+      one.isDirectory() ? filesIn(`${folder}/${one.name}`) : `${folder}/${one.name}`,
+    );
+  const sending = ['frame', 'pages', 'ui']
+    .flatMap((one) => filesIn(`web/src/${one}`))
+    .filter((file) => /\b(fetch|exchange)\(|isDelivered/.test(readFileSync(file, 'utf8')));
+  // That one is the Send of a Writer.
+  assert.deepEqual(sending, ['web/src/pages/administration/transaction.ts']);
 });

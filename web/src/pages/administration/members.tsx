@@ -59,7 +59,7 @@ async function readRequest(picked: File) {
   // A request for new keys has no roles.
   if (known && (member.roles.length || known.key === member.signing_key)) throw badInput(words.requestDone);
   if (!member.roles.length && !known?.valid) throw badInput(words.noValidMember);
-  return { ...member, file, known, name: picked.name.split('.')[0] ?? '' };
+  return { ...member, file, known, name: picked.name.replace(/(\.request)?( ?\(\d+\))?\.\w+$/, '') };
 }
 
 function RequestDialog({ request, onClose, onDone }: Ends & { request: Request }) {

@@ -1,7 +1,17 @@
 // The bureau's register of deaths.
 
-import { useState } from 'preact/hooks';
-import { api, badInput, type Client, dayTime, normalized, refreshCounts, today, usePages } from '../../core';
+import {
+  api,
+  badInput,
+  type Client,
+  dayTime,
+  normalized,
+  refreshCounts,
+  today,
+  useInAddress,
+  useKept,
+  usePages,
+} from '../../core';
 import { Checkbox, factWords, Head, Id, Panel, Table, Tabs, TextField, valueWords } from '../../ui';
 import { FormAction } from '../counter/visit';
 import { type Task, Upload } from '../products/person_lists';
@@ -12,7 +22,7 @@ const ALIVE = 'alive';
 
 function EnterOne({ onEntered }: { onEntered: () => void }) {
   const empty = { person: '', day: '', isAlive: false };
-  const [typed, setTyped] = useState(empty);
+  const [typed, setTyped] = useKept('deaths/entry', empty);
   const enter = async (client: Client) => {
     const died_on = typed.isAlive ? ALIVE : typed.day;
     if (!died_on) throw badInput(words.dayMissing);
@@ -65,7 +75,7 @@ const send: Task['send'] = async (client, part) => {
 };
 
 export function Deaths() {
-  const [tab, setTab] = useState<'register' | 'list'>('register');
+  const [tab, setTab] = useInAddress('tab', 'register', ['register', 'list']);
   return (
     <div class="products stack">
       <Head title={words.title} note={words.note} />

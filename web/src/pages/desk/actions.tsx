@@ -1,7 +1,7 @@
 // Work on a claim besides deciding it.
 
 import { useState } from 'preact/hooks';
-import { api, badInput, downloadRecord, hasRole, link, readBase64, refreshCounts, shortId, useWrite } from '../../core';
+import { api, badInput, downloadRecord, hasRole, link, readBase64, refreshCounts, shortId, useKept, useWrite } from '../../core';
 import { FileButton, kindWords, Notice, Panel, storedReason, TextArea, WriteButton, WriteState } from '../../ui';
 import { checkText, claimWords } from '../audit/claim_words';
 import { journalWords } from '../journal/words';
@@ -17,9 +17,8 @@ const PURPOSE = { purpose: 'HPAYMT' };
 export function Papers({ look }: { look: Look }) {
   const write = useWrite();
   const read = (id: string, number: number) =>
-    write.run(async () => {
-      // A repeated request id would return no content.
-      const { content_base64 } = await api.post('/v1/records/{id}/read', { path: { id }, body: PURPOSE });
+    write.run(async (client) => {
+      const { content_base64 } = await client.post('/v1/records/{id}/read', { path: { id }, body: PURPOSE });
       if (content_base64 === undefined) throw badInput(words.accessRefused);
       downloadRecord(`${shortId(look.claim)}-${number}`, content_base64);
     });
@@ -39,7 +38,7 @@ export function Papers({ look }: { look: Look }) {
 
 export function Correction({ look }: { look: Look }) {
   const [state, setState] = useState(look.correction);
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useKept(`correction/${look.claim}/reason`, '');
   const write = useWrite();
   const close = (same_person: boolean) =>
     write.run(async (client) => {
@@ -47,6 +46,7 @@ export function Correction({ look }: { look: Look }) {
         path: { id: look.claim },
         body: { reason: checkedReason(reason), same_person },
       });
+      setReason('');
       setState(same_person ? 'same_person' : 'letters_held');
       refreshCounts();
     });

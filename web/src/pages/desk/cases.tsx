@@ -12,6 +12,7 @@ import {
   isKind,
   link,
   now,
+  useKept,
   usePages,
   useReloadOn,
   wordFor,
@@ -95,7 +96,7 @@ export function CaseQueue({
   onNext: (href?: string) => void;
   children: ComponentChildren;
 }) {
-  const [text, setText] = useState('');
+  const [text, setText] = useKept('search/cases', '');
   const [isChecked, setChecked] = useState(true);
   const found = useFound(text, (claim) => [claim]);
   const cases = usePages(async (query) => {

@@ -13,6 +13,8 @@ import {
   type PostAnswer,
   recall,
   remember,
+  route,
+  useKept,
   useLoad,
   usePages,
   wordFor,
@@ -163,7 +165,7 @@ type ListPageProps = {
 
 /** While there is a search, what it found stands in place of the list. */
 export function ListPage({ title, note, button, found, children }: ListPageProps) {
-  const [text, setText] = useState('');
+  const [text, setText] = useKept(`search/${route.value.page}`, '');
   return (
     <div class="stack desk-list">
       <Head title={title} note={note}>

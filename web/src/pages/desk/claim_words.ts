@@ -106,6 +106,10 @@ export const words = defineWords({
   signDecline: ['签字：不予赔付', 'Sign: decline the claim'],
   signConfirm: ['签字：维持原决定', 'Sign: confirm the decision'],
   preview: ['预览通知书', 'Preview the letter'],
+  notComputed: [
+    '“更多”中填写的内容尚未计入。请打开“更多”，再按“重新计算”。',
+    'What you typed under More does not count yet. Open More, and press Compute the payout.',
+  ],
   answerAll: ['请先回答上面的每个问题。', 'Answer each question above first.'],
   paysNothing: ['此方案不赔付任何金额，签字后即结案。', 'This choice pays nothing and ends the claim.'],
   twoAbove: (sum: string) => [

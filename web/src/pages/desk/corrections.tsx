@@ -7,12 +7,14 @@ import {
   badInput,
   type Client,
   dayRange,
+  forget,
   type GetAnswer,
   money,
   normalized,
   parseAmount,
   refreshCounts,
   signed,
+  useKept,
   useLoad,
   useWrite,
   wordFor,
@@ -157,8 +159,9 @@ type KeptProps = { claim: Claim; fen: number; hasYearCase: boolean; reopen: () =
 
 export function KeptMoney({ claim: { claim: id }, fen, hasYearCase, reopen }: KeptProps) {
   const advice = hasYearCase ? words.overpaidAdvice : words.keptAdvice;
-  const [typed, setTyped] = useState('');
-  const [reference, setReference] = useState('');
+  const kept = `money-back/${id}/`;
+  const [typed, setTyped] = useKept(`${kept}amount`, '');
+  const [reference, setReference] = useKept(`${kept}reference`, '');
   const booking = useWrite();
   const orders = useLoad(() => api.get('/v1/payments', { query: { claim: id, amounts: 0 } }), [id]);
   const isHeld = orders.data?.payments.some((one) => one.held === 'money_kept') ?? false;
@@ -177,6 +180,7 @@ export function KeptMoney({ claim: { claim: id }, fen, hasYearCase, reopen }: Ke
       path: { id },
       body: { amount_fen, reference: normalized(reference) },
     });
+    forget(kept);
     refreshCounts();
     reopen();
   };

@@ -1,7 +1,20 @@
 // The first and the second signature on a decision.
 
 import { useRef, useState } from 'preact/hooks';
-import { api, badInput, type Client, dayTime, inLanguage, money, session, signed, useLoad, useWrite } from '../../core';
+import {
+  api,
+  badInput,
+  type Client,
+  dayTime,
+  inLanguage,
+  money,
+  session,
+  signed,
+  useFeed,
+  useKept,
+  useLoad,
+  useWrite,
+} from '../../core';
 import { Dialog, ErrorNote, Loaded, Notice, Panel, TextArea, WriteButton, WriteState } from '../../ui';
 import { Button } from './claim_list';
 import { signedWords, words } from './claim_words';
@@ -11,6 +24,7 @@ import {
   checkedReason,
   declineConfirms,
   grantOf,
+  keptFor,
   type Look,
   NOTHING_SELECTED,
   type Payout,
@@ -18,7 +32,7 @@ import {
   type Signable,
   signDecision,
 } from './model';
-import { More } from './more';
+import { More, type TypedEntries, typedOf } from './more';
 import { Questions } from './questions';
 
 /** They can arise between two signatures, so each signer confirms them. */
@@ -43,7 +57,13 @@ export type OnSigned = (signed: { outcome: string; payout: Payout }) => void;
 
 /** Has the node compute each selection. All requests name the first one's access, so that they are one look. */
 export function useTrial(opened: Look) {
-  const [selection, select] = useState(NOTHING_SELECTED);
+  // Answers and entries refer to the questions and items of one state of the claim.
+  const kept = `${keptFor(opened.claim)}${opened.state}/${opened.bill.bill_version}/${opened.decisions.length}/`;
+  const [selection, select] = useKept(`${kept}selection`, NOTHING_SELECTED);
+  const present = useLoad(() => api.get('/v1/claims/{id}', { path: { id: opened.claim } }), []);
+  useFeed((events) => events.some((event) => event.claim === opened.claim) && present.reload());
+  const { state, bill_version } = present.data ?? { ...opened, ...opened.bill };
+  const isOvertaken = state !== opened.state || bill_version > opened.bill.bill_version;
   const access = useRef(opened.access_height);
   const ask = async (reason?: string) => {
     const answer = await api.post('/v1/claims/{id}/options', {
@@ -56,7 +76,7 @@ export function useTrial(opened: Look) {
   const load = useLoad(selection === NOTHING_SELECTED ? null : ask, [selection]);
   const newest = useRef(opened);
   newest.current = load.data ?? newest.current;
-  return { look: newest.current, selection, select, load, ask, access };
+  return { look: newest.current, selection, select, load, ask, access, kept, isOvertaken };
 }
 type Trial = ReturnType<typeof useTrial>;
 
@@ -118,7 +138,8 @@ function Overruled({ look, selected }: { look: Look; selected?: Signable }) {
 
 export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }) {
   const { look, selection, select, load } = trial;
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useKept(`${keptFor(look.claim)}reason`, '');
+  const [typedMore, setTypedMore] = useKept<TypedEntries | null>(`${trial.kept}more`, null);
   const [showsMore, setShowsMore] = useState(false);
   const write = useWrite();
   const selected = load.loading || load.error ? undefined : load.data?.selected;
@@ -141,7 +162,7 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       throw badInput(words.sumChanged);
     }
     confirmDoubts(proposal.doubts, ['earlier_ruling', 'refusal_after_payer', 'class_overridden', ...LATE_DOUBTS], shownDoubts);
-    onSigned({ outcome: await signDecision(client, look.claim, proposal, selected), payout: { ...selected, ruling } });
+    onSigned({ outcome: await signDecision(client, look, proposal, selected), payout: { ...selected, ruling } });
   };
   // "Try again" would sign what was selected before the change.
   const changing =
@@ -151,10 +172,11 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       set(value);
     };
   return (
-    <fieldset class="panel" disabled={write.busy}>
+    <fieldset class="panel" disabled={write.busy || trial.isOvertaken}>
       <Questions look={look} selection={selection} select={changing(select)} />
       <div class="padded stack">
         {entered > 0 && <Notice>{words.entered(entered)}</Notice>}
+        {typedMore && !showsMore && <Notice tone="warn">{words.notComputed}</Notice>}
         <ErrorNote error={load.error} retry={load.reload} />
         <TextArea
           label={selection.verdict === 'ask_paper' ? words.whichPaper : words.reason}
@@ -176,8 +198,12 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       {showsMore && (
         <More
           look={look}
-          entries={selection}
-          onEnter={(entries) => changing(select)({ ...selection, ...entries })}
+          typed={typedMore ?? typedOf(selection)}
+          onType={setTypedMore}
+          onEnter={(entries) => {
+            setTypedMore(null);
+            changing(select)({ ...selection, ...entries });
+          }}
           onClose={() => setShowsMore(false)}
         />
       )}
@@ -206,13 +232,13 @@ export function SignedProposal({
   const { look } = trial;
   const write = useWrite();
   const work = proposalWork(proposal);
-  const maySign = look.verdicts.length > 0;
+  const maySign = look.verdicts.length > 0 && (write.busy || !trial.isOvertaken);
   const shownDoubts = useRef('');
   const sign = async (client: Client) => {
     const body = { content_hash: proposal.content_hash, access: trial.access.current };
     const prepared = await api.post('/v1/claims/{id}/proposal', { path: { id: look.claim }, body });
     confirmDoubts(prepared.doubts, LATE_DOUBTS, shownDoubts);
-    onSigned({ outcome: await signDecision(client, look.claim, prepared, proposal), payout: proposal });
+    onSigned({ outcome: await signDecision(client, look, prepared, proposal), payout: proposal });
   };
   return (
     <Panel

@@ -8,6 +8,15 @@ export const detailWords = defineWords({
   total: (n: number, time: string) => [`共 ${count(n)} 笔理赔（截至 ${time}）`, `${plural(n, 'claim')} at ${time}`],
   save: ['导出全部', 'Export all'],
   saveDetails: ['导出全部及详情（记录调阅）', 'Export with details (recorded)'],
+  addUp: ['合计赔款（记录调阅）', 'Add up the payouts (recorded)'],
+  sum: (n: number, sum: string, time: string) => [
+    `${count(n)} 笔理赔的赔款合计 ${sum}（截至 ${time}）。`,
+    `Payouts of ${plural(n, 'claim')} at ${time}: ${sum}.`,
+  ],
+  notInSum: (n: number) => [
+    `另有 ${count(n)} 笔无法查看，未计入。`,
+    ` The sum lacks ${plural(n, 'claim')} that cannot be shown.`,
+  ],
   read: (n: number) => [`已读取 ${count(n)} 笔`, `${plural(n, 'claim')} read`],
 });
 

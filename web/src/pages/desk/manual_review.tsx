@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { api, dayTime, go, type PageProps, useLoad, usePages, useWrite } from '../../core';
+import { api, dayTime, go, type PageProps, useKept, useLoad, usePages, useWrite } from '../../core';
 import { Dialog, Form, Id, Loaded, Panel, storedReason, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { Button, FoundClaims, ListPage } from './claim_list';
 import { listWords } from './list_words';
@@ -8,11 +8,12 @@ import { allRows, checkedReason } from './model';
 type Listing = { policy: string; onListed: (reason: string) => void };
 
 function ListingDialog({ policy, onListed, onClose }: Listing & { onClose: () => void }) {
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useKept(`manual-review/${policy}`, '');
   const write = useWrite();
   const list = () =>
     write.run(async (client) => {
       await client.post('/v1/manual-reviews', { body: { policies: [policy], reason: checkedReason(reason) } });
+      setReason('');
       onClose();
       onListed(reason);
     });

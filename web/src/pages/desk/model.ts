@@ -1,15 +1,18 @@
 // What the node says about a claim, and what an adjuster selects.
 
 import {
+  api,
   badInput,
   type Client,
   DAY_MS,
+  forget,
   type GetAnswer,
   inLanguage,
   memberKey,
   notAfter,
   type PostAnswer,
   refreshCounts,
+  session,
   wordFor,
 } from '../../core';
 import { claimStateWords } from '../../ui/words';
@@ -59,10 +62,11 @@ export function liabilityName(look: Look, id: number): string {
 export const liabilityMark = (look: Look, id: number) =>
   /^[A-Z]{1,2}\d+/.exec(liabilityName(look, id))?.[0] ?? liabilityName(look, id);
 
-/** The doubts that no question names. */
-export function otherDoubts({ doubts, questions }: Look) {
+/** The doubts that no question names, and that the selection leaves. */
+export function otherDoubts({ doubts, questions, selected }: Look) {
   const asked = questions.some((one) => one.what !== 'bill') ? ['class_unknown', 'liability_by_person', 'history_unknown'] : [];
-  return doubts.filter((one) => !asked.includes(one.code));
+  const gone = selected?.persons_needed === 1 ? ['payout_large'] : [];
+  return doubts.filter(({ code }) => !asked.includes(code) && !gone.includes(code));
 }
 
 export function checkedReason(typed: string): string {
@@ -72,13 +76,28 @@ export function checkedReason(typed: string): string {
   return reason;
 }
 
+/** Names what an adjuster has entered for a claim. */
+export const keptFor = (claim: string) => `claim/${claim}/`;
+
+/** Whether this member has made a decision with this payout since the earlier look. */
+export const hasDecided = (before: Look, now: Look, member: string, payout: Payout) =>
+  now.decisions.some(
+    (one) =>
+      before.decisions.every(({ number }) => number < one.number) &&
+      one.adjusters.includes(member) &&
+      one.outcome === payout.outcome &&
+      one.payable_fen === payout.payable_fen,
+  );
+
 /** Signs the proposal if it is the payout that the page shows. Returns what became of the signature. */
 export async function signDecision(
   client: Client,
-  claim: string,
+  look: Look,
   proposal: PostAnswer<'/v1/claims/{id}/proposal'>,
   shown: Payout & { content_hash?: string },
 ) {
+  const { claim } = look;
+  const path = { id: claim };
   const body = await memberKey.sign('decision', {
     proposal,
     claim,
@@ -89,7 +108,13 @@ export async function signDecision(
     // The hospital may be away until the review is due.
     notAfterMs: Math.max(proposal.due_ms, notAfter(DAY_MS)),
   });
-  const { outcome } = await client.post('/v1/claims/{id}/decision', { path: { id: claim }, body });
+  // The node forgets a proposal with its decision.
+  const findOutcome = async () => {
+    const now = await api.post('/v1/claims/{id}/options', { path, body: { access: proposal.access_height } });
+    return hasDecided(look, now, session.value?.member ?? '', shown) ? { outcome: 'decided' } : undefined;
+  };
+  const { outcome } = await client.post('/v1/claims/{id}/decision', { path, body, findOutcome });
+  forget(keptFor(claim));
   refreshCounts();
   return outcome;
 }

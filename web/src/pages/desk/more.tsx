@@ -9,15 +9,20 @@ import { listWords } from './list_words';
 import { type Entries, type Look, nameOf } from './model';
 
 /** Typed texts by the number of an item or a liability. */
-function useTexts(initial: [number, string][]) {
-  const [texts, setTexts] = useState(new Map(initial));
-  return {
-    get: (number: number) => texts.get(number) ?? '',
-    set: (number: number, text: string) => setTexts((before) => new Map(before).set(number, text)),
-    filled: [...texts].filter(([, text]) => text.trim()),
-  };
-}
-type Texts = ReturnType<typeof useTexts>;
+export type TypedEntries = Record<keyof Entries, Map<number, string>>;
+
+export const typedOf = (entries: Entries): TypedEntries => ({
+  item_classes: new Map(entries.item_classes.map((one) => [one.item, one.class])),
+  refused_items: new Map(entries.refused_items.map((one) => [one.item, one.reason])),
+  expenses: new Map(entries.expenses.map((one) => [one.liability, amount(one.amount_fen)])),
+});
+
+const textsOf = ({ typed, onType }: Props, name: keyof Entries) => ({
+  get: (number: number) => typed[name].get(number) ?? '',
+  set: (number: number, text: string) => onType({ ...typed, [name]: new Map(typed[name]).set(number, text) }),
+  filled: [...typed[name]].filter(([, text]) => text.trim()),
+});
+type Texts = ReturnType<typeof textsOf>;
 
 function ItemEntries({ look, classes, refusals }: { look: Look; classes: Texts; refusals: Texts }) {
   const [wanted, setWanted] = useState('');
@@ -75,12 +80,19 @@ function ItemEntries({ look, classes, refusals }: { look: Look; classes: Texts; 
   );
 }
 
-type Props = { look: Look; entries: Entries; onEnter: (entries: Entries) => void; onClose: () => void };
+type Props = {
+  look: Look;
+  typed: TypedEntries;
+  onType: (typed: TypedEntries) => void;
+  onEnter: (entries: Entries) => void;
+  onClose: () => void;
+};
 
-export function More({ look, entries, onEnter, onClose }: Props) {
-  const classes = useTexts(entries.item_classes.map((one) => [one.item, one.class]));
-  const refusals = useTexts(entries.refused_items.map((one) => [one.item, one.reason]));
-  const expenses = useTexts(entries.expenses.map((one) => [one.liability, amount(one.amount_fen)]));
+export function More(props: Props) {
+  const { look, onEnter, onClose } = props;
+  const classes = textsOf(props, 'item_classes');
+  const refusals = textsOf(props, 'refused_items');
+  const expenses = textsOf(props, 'expenses');
   const wrong = expenses.filled.filter(([, text]) => parseAmount(text) === null).map(([liability]) => liability);
   const isAboveBill = expenses.filled.reduce((sum, [, text]) => sum + (parseAmount(text) ?? 0), 0) > look.bill.total_fen;
   const enter = () => {

@@ -1,7 +1,7 @@
 // Policy years that have paid too much, and the request to decide a year again.
 
 import { useState } from 'preact/hooks';
-import { amount, api, badInput, hasRole, link, parseAmount, usePages, useWrite } from '../../core';
+import { amount, api, badInput, hasRole, link, parseAmount, useKept, usePages, useWrite } from '../../core';
 import { Head, Id, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { words as claimWords } from './claim_words';
 import { correctionWords as words } from './correction_words';
@@ -15,8 +15,11 @@ function statedAmount(typed: string) {
 
 export function Recompute({ policy }: { policy: string }) {
   const write = useWrite();
-  const [outside, setOutside] = useState<{ paid: string; collected: string }>();
-  const [correction, setCorrection] = useState('');
+  const [outside, setOutside] = useKept<{ paid: string; collected: string } | undefined>(
+    `recompute/${policy}/outside`,
+    undefined,
+  );
+  const [correction, setCorrection] = useKept(`recompute/${policy}/correction`, '');
   const [isHeld, setHeld] = useState(false);
   if (!hasRole('claims_adjuster')) return null;
   const typed = outside ?? (write.error?.message.includes('--paid-outside') ? { paid: '', collected: '' } : undefined);

@@ -1,7 +1,7 @@
 // What staff know about an order and the node does not: it was paid by hand, was not paid, or came back.
 
 import { useState } from 'preact/hooks';
-import { api, badInput, type Client, type GetAnswer, hasRole, refreshCounts, useLoad, useWrite } from '../../core';
+import { api, badInput, type Client, type GetAnswer, hasRole, refreshCounts, useKept, useLoad, useWrite } from '../../core';
 import { Dialog, Facts, factWords, Id, Loaded, TextField, WriteButton, WriteState } from '../../ui';
 import { Button } from './claim_list';
 import { listWords } from './list_words';
@@ -12,12 +12,13 @@ type Props = { order: Payment; onDone: () => void };
 const isOpen = ({ state }: Payment) => state === 'ordered' || state === 'refused';
 
 export function PaymentOutcome({ order, onDone }: Props) {
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useKept(`payment/${order.claim}/${order.decision}/reference`, '');
   const write = useWrite();
   const record = (unpaid: boolean) => async (client: Client) => {
     const reference = unpaid ? '' : typed.trim();
     if (!unpaid && !reference) throw badInput(listWords.referenceMissing);
     await client.post('/v1/payments/outcome', { body: { claim: order.claim, decision: order.decision, reference, unpaid } });
+    setTyped('');
     refreshCounts();
     onDone();
   };
@@ -45,10 +46,11 @@ export function PaymentOutcome({ order, onDone }: Props) {
 }
 
 function CameBack({ order: { claim, decision, reference }, onDone }: Props) {
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useKept(`payment/${claim}/${decision}/reason`, '');
   const write = useWrite();
   const record = async (client: Client) => {
     await client.post('/v1/payments/outcome', { body: { claim, decision, reference, returned: true, reason: reason.trim() } });
+    setReason('');
     refreshCounts();
     onDone();
   };

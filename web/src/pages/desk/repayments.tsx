@@ -1,7 +1,6 @@
 // Cancels a repayment that was booked with a wrong amount, or on a wrong claim.
 
-import { useState } from 'preact/hooks';
-import { api, badInput, type Client, parseAmount, refreshCounts, useLoad, useWrite } from '../../core';
+import { api, badInput, type Client, forget, parseAmount, refreshCounts, useKept, useLoad, useWrite } from '../../core';
 import { Loaded, TextField, WriteButton, WriteState } from '../../ui';
 import { Button } from './claim_list';
 import { words as claimWords } from './claim_words';
@@ -11,8 +10,9 @@ import { checkedReason } from './model';
 type Props = { id: string; decision: number; reopen: () => void };
 
 function Cancellation({ id, decision, reopen }: Props) {
-  const [reason, setReason] = useState<string>();
-  const [typed, setTyped] = useState('');
+  const kept = `repayment/${id}/${decision}/`;
+  const [reason, setReason] = useKept<string | undefined>(`${kept}reason`, undefined);
+  const [typed, setTyped] = useKept(`${kept}amount`, '');
   const write = useWrite();
   const cancel = async (client: Client) => {
     const right_amount_fen = parseAmount(typed);
@@ -21,6 +21,7 @@ function Cancellation({ id, decision, reopen }: Props) {
       path: { id },
       body: { decision, right_amount_fen, reason: checkedReason(reason ?? '') },
     });
+    forget(kept);
     refreshCounts();
     reopen();
   };

@@ -1,7 +1,7 @@
 // The form of a question. It offers only the choices that the node allows together.
 
 import { useState } from 'preact/hooks';
-import { badInput, go, link, normalized, useWrite } from '../../core';
+import { badInput, forget, go, link, normalized, useKept, useWrite } from '../../core';
 import { Dialog, Form, Notice, Select, TextArea, TextField, WriteButton, WriteState } from '../../ui';
 import { budgetLeft, type Lab, textOf } from './parts';
 import { noiseWords, words } from './words';
@@ -38,8 +38,8 @@ function DimensionFields({ allowed, by, onChange }: { allowed: Allowed; by: Dime
 
 export function Ask({ lab, onClose }: { lab: Lab; onClose: () => void }) {
   const { allowed, bureaus } = lab;
-  const [by, setBy] = useState(allowed.dimensions.slice(0, 1));
-  const [typed, setTyped] = useState({
+  const [by, setBy] = useKept('lab/ask/by', allowed.dimensions.slice(0, 1));
+  const [typed, setTyped] = useKept('lab/ask/typed', {
     year: String(allowed.last_year),
     to: bureaus[0]?.bureau ?? '',
     noise: 'medium',
@@ -75,8 +75,9 @@ export function Ask({ lab, onClose }: { lab: Lab; onClose: () => void }) {
       const asked = await client.post('/v1/lab/questions', {
         body: { ...choices, reason: publicReason(typed.reason) || undefined, again },
       });
-      if (asked.is_new) go(`lab/${asked.question}`);
-      else setEarlier({ id: asked.question, choices: JSON.stringify(choices) });
+      if (!asked.is_new) return setEarlier({ id: asked.question, choices: JSON.stringify(choices) });
+      forget('lab/ask/');
+      go(`lab/${asked.question}`);
     });
   return (
     <Dialog title={words.ask} onClose={onClose}>

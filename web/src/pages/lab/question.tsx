@@ -1,7 +1,7 @@
 // One question: the bureau's decision, the answer, and the product designer with the answer's bills.
 
 import { useState } from 'preact/hooks';
-import { api, dayTime, inLanguage, language, link, listed, shortId, useLoad, useWrite } from '../../core';
+import { api, dayTime, inLanguage, language, link, listed, shortId, useKept, useLoad, useWrite } from '../../core';
 import { Checkbox, Facts, Head, Loaded, Notice, nodeText, Original, Panel, TextField, WriteButton, WriteState } from '../../ui';
 import { useRefresh } from '../administration/parts';
 import { firstDesign } from '../products/design';
@@ -22,8 +22,8 @@ const CONTROL_TOTALS = [
 /** It stays mounted while the node reads, so that the officer's confirmations outlast a failed reading. */
 function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void }) {
   const [accepted, setAccepted] = useState<Record<string, boolean>>({});
-  const [totals, setTotals] = useState<Record<string, string | undefined>>({});
-  const [reason, setReason] = useState('');
+  const [totals, setTotals] = useKept<Record<string, string | undefined>>(`lab/${of.question}/totals`, {});
+  const [reason, setReason] = useKept(`lab/${of.question}/reason`, '');
   const write = useWrite();
   useRefresh(reload, PROGRESS_MS);
   if (!of.may_approve) return null;

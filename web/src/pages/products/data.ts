@@ -12,6 +12,7 @@ import {
   language,
   readBase64,
   readTextFile,
+  shortId,
 } from '../../core';
 import { words } from './words';
 
@@ -38,6 +39,19 @@ export const tenthPercent = (partsPerMillion: number) => `${(partsPerMillion / 1
 export const rounded = (fen: number) => plain(Math.round(fen / 10 ** config.minor_digits) * 10 ** config.minor_digits);
 export const agesText = (from: number, to: number) => (to < 255 ? `${from}–${to}` : from ? `${from}+` : '');
 
+/** A name that several products have gets the product's number. */
+export function toldApart(products: Product[]): Product[] {
+  const owners = new Map<string, Set<string>>();
+  for (const { product, versions } of products)
+    for (const text of versions.flatMap(({ name }) => (name ? [name.zh, name.en] : [])))
+      owners.set(text, (owners.get(text) ?? new Set<string>()).add(product));
+  return products.map((one) => {
+    const marked = (text: string) => (owners.get(text)?.size === 1 ? text : `${text} · ${shortId(one.product)}`);
+    const named = ({ name, ...version }: Version) => ({ ...version, name: name && { zh: marked(name.zh), en: marked(name.en) } });
+    return { ...one, versions: one.versions.map(named) };
+  });
+}
+
 /** The own ones first, then the newest. */
 export async function allProducts(): Promise<Product[]> {
   const products: Product[] = [];
@@ -48,7 +62,7 @@ export async function allProducts(): Promise<Product[]> {
     after = page.next ?? undefined;
   } while (after);
   const time = (product: Product) => product.versions[0]?.published_ms ?? 0;
-  return products.sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)) || time(b) - time(a));
+  return toldApart(products).sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)) || time(b) - time(a));
 }
 
 export type ListFile = { name: string; file_base64: string };

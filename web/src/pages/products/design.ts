@@ -120,10 +120,11 @@ export function listFilesOf({ liabilities }: Design): string[] {
   return [...new Set(named.filter((one): one is string => typeof one === 'string' && !/^[0-9a-f]{64}$/i.test(one)))];
 }
 
-/** "0.705" for "70.5 %". Null if it is no percentage. */
+/** "0.705" for "70.5 %". Null if it is no percentage, or if it may be meant as a fraction: "0.8" and "1". */
 export function parseRatio(typed: string): string | null {
-  const [, whole, fraction = ''] = /^(\d{1,3})(?:[.。](\d{0,4}))?\s*%?$/.exec(normalized(typed)) ?? [];
-  return whole ? String(Number(whole + fraction.padEnd(4, '0')) / 1e6) : null;
+  const [, whole, fraction = '', sign] = /^(\d{1,3})(?:[.。](\d{0,4}))?\s*(%?)$/.exec(normalized(typed)) ?? [];
+  const ratio = Number(whole + fraction.padEnd(4, '0')) / 1e6;
+  return whole && (sign || ratio === 0 || ratio > 0.01) ? String(ratio) : null;
 }
 
 export function parseCount(typed: string): number | null {

@@ -87,7 +87,7 @@ export const designWords = defineWords({
 
   faults: (n: number) => [`有 ${n} 处填写有误，请先更正标红的项目。`, `${plural(n, 'field')} marked in red to correct first.`],
   badAmount: ['请输入金额，例如 6,000', 'Type an amount such as 6,000'],
-  badRatio: ['须大于 0，至多 100%', 'Above 0, up to 100%'],
+  badRatio: ['请填百分数，如 80%，至多 100%', 'Type a percentage such as 80%, up to 100%'],
   badCount: ['请输入整数', 'Type a whole number'],
   badAge: ['请输入周岁', 'Type an age in years'],
   badDays: ['请输入天数', 'Type a number of days'],

@@ -9,6 +9,7 @@ import {
   Problem,
   shortId,
   today,
+  useKept,
   useLoad,
   useWrite,
   wordFor,
@@ -69,9 +70,9 @@ function Outcome({ person, state }: { person: string; state: string }) {
 
 /** Only the button enrols: a scanner ends the number with Enter, and a policy cannot be taken back. */
 export function EnrolForm({ product, version, onEnrolled }: { product: string; version: Version; onEnrolled: () => void }) {
-  const [entry, setEntry] = useState(() => firstEntry(version));
+  const [entry, setEntry] = useKept(`enrol/${product}/${version.version}/entry`, firstEntry(version));
   const [outcome, setOutcome] = useState({ person: '', state: '' });
-  const [consentTo, setConsentTo] = useState('');
+  const [consentTo, setConsentTo] = useKept(`enrol/${product}/${version.version}/consent`, '');
   const write = useWrite();
   const field = (name: keyof typeof entry) => ({
     value: entry[name],

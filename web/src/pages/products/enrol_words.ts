@@ -43,6 +43,7 @@ export const enrolWords = defineWords({
   reason: ['原因', 'Reason'],
   whatToDo: ['处理办法', 'What to do'],
   askAgain: ['重新申请确认', 'Ask the attestor again'],
+  askedAgain: ['已再次请求核验。', 'The attestor was asked again.'],
   confirmedNow: (n: number) => [
     `本公司各产品共新确认 ${count(n)} 份授权。`,
     `Confirmed now, in all your products: ${plural(n, 'consent')}.`,
@@ -96,8 +97,8 @@ export const enrolWords = defineWords({
 
   policies: ['保单查询', 'Policies'],
   askForPerson: [
-    '输入证件号码，查询此人在本公司的保单；输入保单号、理赔号、住院号或赔付金额，查询相关理赔。每次查询都会以您的名义留痕。',
-    "Enter an ID number to see the person's policies with you. A policy, claim, stay number or payout finds claims. Each question is recorded in your name.",
+    '输入证件号码，查询此人在本公司的保单；输入保单号，查询该保单；输入理赔号、住院号或赔付金额，查询相关理赔。每次查询都会以您的名义留痕。',
+    "Enter an ID number to see the person's policies with you. A policy's number finds the policy. A claim, stay number or payout finds claims. Each question is recorded in your name.",
   ],
   noPolicies: ['此人在本公司没有保单。可在“参保”中办理。', 'This person has no policy with you. Enrolment makes one.'],
   recordedIn: (height: number) => [`本次查询已记入区块 ${count(height)}`, `Recorded in block ${count(height)}`],

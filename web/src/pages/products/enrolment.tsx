@@ -71,7 +71,7 @@ function OpenConsents({ open, reload }: Pick<Counts, 'open'> & { reload: () => v
         )
       }
     >
-      <WriteState write={write} done={words.confirmedNow(confirmed)} />
+      <WriteState write={write} done={write.wasOpen ? words.askedAgain : words.confirmedNow(confirmed)} />
       <Table
         rows={open}
         rowKey={([reason]) => reason}

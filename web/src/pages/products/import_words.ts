@@ -28,6 +28,14 @@ export const importWords = defineWords({
     `导入完成：新增保单 ${count(n)} 份，${count(refused)} 行未通过。`,
     `Imported: ${plural(n, 'new policy', 'new policies')}, ${plural(refused, 'line')} refused.`,
   ],
+  outcomeOpen: [
+    '名单已提交，尚无结果。下表仍是检查结果。',
+    'The list was sent, and has no result yet. The lines below are still those of the check.',
+  ],
+  importedAgain: (n: number, refused: number) => [
+    `导入完成：${count(n)} 人已有保单，${count(refused)} 行未通过。因首次应答丢失，本次参保的人可能显示为“此前已参保”。`,
+    `Imported: ${plural(n, 'person')} insured, ${plural(refused, 'line')} refused. The first answer was lost, so new policies can appear as "was insured".`,
+  ],
   withoutConsent: (n: number) => [
     `其中 ${count(n)} 份授权尚未生效，原因见“参保”。`,
     `Consents without effect so far: ${count(n)}. The page Enrolment says why.`,

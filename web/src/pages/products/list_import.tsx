@@ -1,8 +1,22 @@
 // A list of persons goes in as it is, and comes back with a result for each line.
 
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
-import { api, count, download, go, type PageProps, type PostAnswer, readBase64, today, useLoad, useWrite } from '../../core';
+import { useEffect, useState } from 'preact/hooks';
+import {
+  api,
+  type Client,
+  count,
+  download,
+  go,
+  type PageProps,
+  type PostAnswer,
+  readBase64,
+  today,
+  useKept,
+  useLoad,
+  useWrite,
+  type Write,
+} from '../../core';
 import {
   Checkbox,
   doubtsIn,
@@ -88,7 +102,15 @@ function Lines({ answer }: { answer: Answer }) {
   );
 }
 
-function Result({ file, answer, children }: { file: File; answer: Answer; children: ComponentChildren }) {
+function summaryOf(answer: Answer, { state, wasOpen }: Write) {
+  const { checked, counts } = answer;
+  if (checked) return state === 'idle' ? words.checked(newPersons(answer), counts.refused) : words.outcomeOpen;
+  return wasOpen
+    ? words.importedAgain(newPersons(answer) + counts.already, counts.refused)
+    : words.imported(newPersons(answer), counts.refused);
+}
+
+function Result({ file, answer, write, children }: { file: File; answer: Answer; write: Write; children: ComponentChildren }) {
   const { refused_base64: refused, counts } = answer;
   const save = () =>
     download(
@@ -107,7 +129,7 @@ function Result({ file, answer, children }: { file: File; answer: Answer; childr
       }
     >
       <Notice tone={counts.refused ? 'warn' : 'ok'}>
-        <b>{(answer.checked ? words.checked : words.imported)(newPersons(answer), counts.refused)}</b>
+        <b>{summaryOf(answer, write)}</b>
         {counts.without_consent > 0 && <p>{words.withoutConsent(counts.without_consent)}</p>}
         {answer.checked && <p>{words.notChecked}</p>}
       </Notice>
@@ -128,7 +150,7 @@ const Progress = ({ text }: { text: string }) => (
 
 function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
   const from = firstDayOf(chosen.version);
-  const [entry, setEntry] = useState({
+  const [entry, setEntry] = useKept(`import/${keyOf(chosen)}`, {
     from,
     to: endOfYearFrom(from),
     holder: '',
@@ -139,13 +161,18 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
   const [asked, ask] = useState<{ file: File; entry: typeof entry }>();
   const [imported, setImported] = useState<Answer>();
   const write = useWrite();
-  // Sending a list again is safe, so it needs no request id.
-  const send = async ({ file: list, entry: { holder, table, ...rest } }: NonNullable<typeof asked>, accept?: string) => {
+  const send = async (
+    client: Client,
+    { file: list, entry: { holder, table, ...rest } }: NonNullable<typeof asked>,
+    accept?: string,
+  ) => {
     const named = { from: rest.from || undefined, holder: holder.trim() || undefined, ...givenChoices(table) };
     const body = { ...rest, ...named, product: chosen.product, version: chosen.version.version, check: !accept, accept };
-    return api.post('/v1/policies/import', { body: { ...body, file_name: list.name, file_base64: await readBase64(list, 2) } });
+    return client.post('/v1/policies/import', {
+      body: { ...body, file_name: list.name, file_base64: await readBase64(list, 2) },
+    });
   };
-  const checked = useLoad(asked ? () => send(asked) : null, [asked]);
+  const checked = useLoad(asked ? () => send(api, asked) : null, [asked]);
   const acceptance = useAcceptance(checked.data?.preview);
   const check = (list: File, table: typeof entry.table) => {
     const next = { ...entry, table };
@@ -157,13 +184,14 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
   };
   // Lines and columns that were chosen for one file mean something else in the next.
   const select = (list: File) => check(list, asked ? NO_CHOICES : entry.table);
+  useEffect(() => () => setEntry((left) => ({ ...left, table: NO_CHOICES })), []);
   const field = <K extends keyof typeof entry>(name: K) => ({
     value: entry[name],
     onChange: (value: (typeof entry)[K]) => setEntry({ ...entry, [name]: value }),
   });
   const setDays = (first: string, to: string) => setEntry({ ...entry, from: first, to });
   const setFrom = (day: string) => setDays(day, entry.to === endOfYearFrom(entry.from) ? endOfYearFrom(day) : entry.to);
-  const enrol = async () => asked && setImported(await send(asked, checked.data?.preview.fingerprint));
+  const enrol = async (client: Client) => asked && setImported(await send(client, asked, checked.data?.preview.fingerprint));
   const isCurrent = asked?.entry === entry;
   const persons = checked.data ? newPersons(checked.data) : 0;
   return (
@@ -220,7 +248,7 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
       {asked && doubtsIn(checked.error?.message).length === 0 && (
         <Loaded of={checked}>
           {(answer) => (
-            <Result file={asked.file} answer={imported ?? answer}>
+            <Result file={asked.file} answer={imported ?? answer} write={write}>
               <PreviewOfList of={answer.preview} choices={asked.entry.table} meanings={columnWords} acceptance={acceptance} />
             </Result>
           )}

@@ -10,8 +10,9 @@ import {
   type PostAnswer,
   type PostBody,
   readBase64,
-  shortId,
   today,
+  useInAddress,
+  useKept,
   useLoad,
   useWrite,
 } from '../../core';
@@ -151,7 +152,7 @@ function Preview({ name, list, task, onBusy, ...read }: PreviewProps) {
     >
       <Notice tone={refused || sent.unchanged || sent.asked || write.error ? 'warn' : 'ok'}>
         <b>{isIdle ? words.checked(open, refused) : words.recorded(of('recorded').length, refused, open)}</b>
-        {sent.unchanged > 0 && <p>{task.unchanged?.(sent.unchanged)}</p>}
+        {sent.unchanged > 0 && !write.wasOpen && <p>{task.unchanged?.(sent.unchanged)}</p>}
         {sent.asked > 0 && <p class="strong">{words.asked(sent.asked)}</p>}
         {isIdle && <p>{task.later}</p>}
         {write.busy && <progress aria-label={words.recording} value={sent.lines} max={sent.lines + open} />}
@@ -230,9 +231,9 @@ export function Upload({ reading, inputs, about, meanings, task, children }: Upl
 }
 
 export function AgreedLists() {
-  const [grantee, setGrantee] = useState('');
-  const [to, setTo] = useState('');
-  const [agreedOn, setAgreedOn] = useState('');
+  const [grantee, setGrantee] = useInAddress('insurer', '');
+  const [to, setTo] = useKept('agreed/to', '');
+  const [agreedOn, setAgreedOn] = useKept('agreed/on', '');
   const network = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
   const insurers = network.data?.institutions.filter(({ kinds }) => kinds.includes('insurer')) ?? [];
   const send: Task['send'] = (client, lines) => {
@@ -265,12 +266,9 @@ export function AgreedLists() {
 }
 
 export function ReceivedPremiums() {
-  const [product, setProduct] = useState('');
+  const [product, setProduct] = useInAddress('product', '');
   const products = useLoad(allProducts, []);
-  const own =
-    products.data
-      ?.filter(isOwn)
-      .map((one) => [one.product, `${nameOf(one.versions[0]?.name)} · ${shortId(one.product)}`] as const) ?? [];
+  const own = products.data?.filter(isOwn).map((one) => [one.product, nameOf(one.versions[0]?.name)] as const) ?? [];
   const send: Task['send'] = (client, part) => {
     const lines = part.map(({ person, paid_fen }) => ({ person: { value: person }, paid_fen }));
     return client.post('/v1/policies/received', { body: { product: product || undefined, lines } });

@@ -9,6 +9,7 @@ import {
   normalized,
   type PostAnswer,
   type Problem,
+  useKept,
   useLoad,
   useWrite,
   wordFor,
@@ -34,8 +35,9 @@ import { listWords } from '../desk/list_words';
 import { Recompute } from '../desk/overpayments';
 import { GRANTED_BIT, LIABILITY_BIT, mayWrite, nameOf, PRE_EXISTING_BIT } from './data';
 import { consentAdvice, consentWords, isFinal, sumTitle, enrolWords as words } from './enrol_words';
-import { PolicyActions } from './policy_actions';
-import { PolicyList, PolicyState } from './policy_list';
+import { mayChange, PolicyActions } from './policy_actions';
+import { SendChanges } from './policy_approval';
+import { PolicyList, PolicyState, PolicyTable } from './policy_list';
 import { words as termWords } from './words';
 
 type Policy = PostAnswer<'/v1/policies/query'>['policies'][number];
@@ -165,9 +167,28 @@ const policiesOf = (person: { value: string }) =>
     .post('/v1/policies/query', { body: { person } })
     .catch((error: Problem) => (error.status === 400 ? null : Promise.reject(error)));
 
+/** The policies whose id is this one, or begins with these eight digits. */
+async function policiesNumbered(digits: string) {
+  const { ids } = await api.get('/v1/ids', { query: { kinds: 'policy', digits } });
+  return Promise.all(ids.map((id) => api.get('/v1/policies/{id}', { path: { id } })));
+}
+
+function NumberedPolicies({ text, round }: { text: string; round: number }) {
+  // The number goes into an address, so it must not have the length of an ID number.
+  const isNumber = /^([0-9a-f]{8}|[0-9a-f]{64})$/i.test(text);
+  const rows = useLoad(isNumber ? () => policiesNumbered(text.toLowerCase()) : null, [text, round]);
+  if (!isNumber || rows.data?.length === 0) return null;
+  return (
+    <Panel title={words.policy}>
+      <PolicyTable rows={rows} />
+    </Panel>
+  );
+}
+
 export function Policies() {
-  const [person, setPerson] = useState({ value: '' });
-  const found = useLoad(person.value ? () => policiesOf(person) : null, [person]);
+  const [person, setPerson] = useKept('search/policies', { value: '' });
+  const [round, setRound] = useState(0);
+  const found = useLoad(person.value ? () => policiesOf(person) : null, [person, round]);
   const height = found.data?.access_height;
   return (
     <div class="products stack">
@@ -175,9 +196,10 @@ export function Policies() {
         title={words.policies}
         note={found.data && (height ? <Height of={height}>{words.recordedIn(height)}</Height> : words.recordedHere)}
       >
-        <SearchField label={listWords.search} onSearch={(value) => setPerson({ value })} />
+        <SearchField label={listWords.search} value={person.value} onSearch={(value) => setPerson({ value })} />
       </Head>
-      {!person.value && <PolicyList />}
+      {mayChange() && <SendChanges onChanged={() => setRound((before) => before + 1)} />}
+      {!person.value && <PolicyList round={round} />}
       <Loaded of={found}>
         {(answer) =>
           answer?.policies.length ? (
@@ -187,9 +209,12 @@ export function Policies() {
               ))}
             </div>
           ) : (
-            <Panel>
-              <FoundClaims text={person.value} empty={answer ? words.noPolicies : undefined} />
-            </Panel>
+            <>
+              <NumberedPolicies text={person.value} round={round} />
+              <Panel>
+                <FoundClaims text={person.value} empty={answer ? words.noPolicies : undefined} />
+              </Panel>
+            </>
           )
         }
       </Loaded>

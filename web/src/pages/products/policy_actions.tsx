@@ -3,14 +3,18 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import {
+  api,
   type Client,
   currency,
+  forget,
   hasRole,
   normalized,
   type PostAnswer,
   parseAmount,
+  randomHex,
   shortId,
   today,
+  useKept,
   useLoad,
   useWrite,
 } from '../../core';
@@ -29,34 +33,40 @@ type Policy = {
   from: string;
   to: string;
   premium_source?: string;
+  consent?: string;
 };
 type Props = { policy: Policy };
+
+const keptFor = ({ policy }: Policy, form: string) => `policy/${policy}/${form}/`;
 
 export const mayChange = () => hasRole('data_officer');
 
 /** A form that writes once. Its task returns what the page then says. */
 function Change({
   label,
+  kept,
   isReady = true,
   task,
   children,
 }: {
   label: string;
+  /** Names what is typed into the form. */
+  kept?: string;
   isReady?: boolean;
   task: (client: Client) => Promise<() => string>;
   children: ComponentChildren;
 }) {
   const [outcome, setOutcome] = useState<{ text: () => string }>();
   const write = useWrite();
+  const change = async (client: Client) => {
+    setOutcome({ text: await task(client) });
+    if (kept) forget(kept);
+  };
   if (outcome) return <Notice tone="ok">{outcome.text()}</Notice>;
   return (
     <fieldset class="stack" disabled={write.busy}>
       {children}
-      <WriteButton
-        write={write}
-        disabled={!isReady}
-        onClick={() => write.run(async (client) => setOutcome({ text: await task(client) }))}
-      >
+      <WriteButton write={write} disabled={!isReady} onClick={() => write.run(change)}>
         {label}
       </WriteButton>
       <WriteState write={write} />
@@ -78,9 +88,16 @@ function Received({ policy: { policy, from } }: Props) {
 
 type Reason = keyof typeof endWords;
 
-function reasonsFor({ state, premium_source: source = 'policyholder' }: Policy): Reason[] {
+function reasonsFor({ state, premium_source, consent }: Policy): Reason[] {
   if (state === 'pending') return ['unpaid', 'request', 'death'];
-  return [...(source === 'policyholder' ? ['left' as const] : []), 'request', 'death', 'no_consent', 'alive'];
+  const reasons: (Reason | false)[] = [
+    premium_source === 'policyholder' && 'left',
+    'request',
+    'death',
+    consent !== 'confirmed' && 'no_consent',
+    'alive',
+  ];
+  return reasons.filter((one) => one !== false);
 }
 
 function endedText(answer: PostAnswer<'/v1/policies/end'>) {
@@ -93,9 +110,17 @@ function endedText(answer: PostAnswer<'/v1/policies/end'>) {
     (others.length ? words.remaining(others.map(shortId).join(', ')) : '');
 }
 
+/** A search by person does not tell who pays. The policy is opened only if the terms leave it in doubt, since that is recorded. */
+async function withPremiumSource(policy: Policy) {
+  const terms = await termsOf(policy.product, policy.product_version);
+  const isOfGroup = isGroupProduct(terms);
+  const isInDoubt = !policy.premium_source && !isOfGroup && (terms?.values.premium_sources.includes('policyholder') ?? true);
+  const { premium_source } = isInDoubt ? await api.get('/v1/policies/{id}', { path: { id: policy.policy } }) : policy;
+  return { isOfGroup, policy: { ...policy, premium_source: isOfGroup ? 'policyholder' : premium_source } };
+}
+
 function End({ policy }: Props) {
-  const terms = useLoad(() => termsOf(policy.product, policy.product_version), []);
-  return <Loaded of={terms}>{(data) => <EndForm policy={policy} isOfGroup={isGroupProduct(data)} />}</Loaded>;
+  return <Loaded of={useLoad(() => withPremiumSource(policy), [])}>{(known) => <EndForm {...known} />}</Loaded>;
 }
 
 /** If a policyholder pays for everyone, no officer approves that a person has left. */
@@ -103,10 +128,11 @@ const isGroupProduct = (terms?: Terms | null) => terms?.values.premium_sources.j
 
 function EndForm({ policy, isOfGroup }: Props & { isOfGroup: boolean }) {
   const reasons = reasonsFor(policy);
-  const [reason, setReason] = useState(reasons[0] as Reason);
-  const [lastDay, setLastDay] = useState(today());
-  const [form, setForm] = useState('');
-  const [code, setCode] = useState('');
+  const kept = keptFor(policy, `end/${reasons.join()}`);
+  const [reason, setReason] = useKept(`${kept}reason`, reasons[0] as Reason);
+  const [lastDay, setLastDay] = useKept(`${kept}day`, today());
+  const [form, setForm] = useKept(`${kept}form`, '');
+  const [code, setCode] = useKept(`${kept}code`, '');
   const isAlive = reason === 'alive';
   const hasDay = !isAlive && reason !== 'unpaid' && reason !== 'no_consent';
   const byCode = reason === 'request' && normalized(code) !== '';
@@ -124,6 +150,7 @@ function EndForm({ policy, isOfGroup }: Props & { isOfGroup: boolean }) {
   return (
     <Change
       label={byOfficer ? words.saveForBureau : ends}
+      kept={kept}
       isReady={Boolean((!hasDay || lastDay) && (!byOfficer || form.trim()))}
       task={task}
     >
@@ -145,15 +172,16 @@ function EndForm({ policy, isOfGroup }: Props & { isOfGroup: boolean }) {
 }
 
 function Payee({ policy }: Props) {
-  const [person, setPerson] = useState('');
-  const [form, setForm] = useState('');
+  const kept = keptFor(policy, 'payee');
+  const [person, setPerson] = useKept(`${kept}person`, '');
+  const [form, setForm] = useKept(`${kept}form`, '');
   const task = async (client: Client) => {
     const body = { person: { value: normalized(person) }, form: form.trim() || undefined };
     const { state, payee } = await client.post('/v1/policies/{id}/payee', { path: { id: policy.policy }, body });
     return () => (state === 'set' ? words.payeeSet : words.payeeProposed)(payee);
   };
   return (
-    <Change label={words.setPayee} isReady={person.trim() !== ''} task={task}>
+    <Change label={words.setPayee} kept={kept} isReady={person.trim() !== ''} task={task}>
       <TextField label={words.payeeNumber} value={person} onChange={setPerson} />
       {hasRole('data_officer') && <TextField label={words.form} hint={words.formOfFirst} value={form} onChange={setForm} />}
       <p class="small soft">{words.aboutPayee}</p>
@@ -162,7 +190,8 @@ function Payee({ policy }: Props) {
 }
 
 function BalanceForm({ policy, terms }: Props & { terms: Terms }) {
-  const [typed, setTyped] = useState<Record<string, string>>({});
+  const kept = keptFor(policy, 'balances');
+  const [typed, setTyped] = useKept<Record<string, string>>(kept, {});
   const fenOf = (key: string) => (typed[key]?.trim() ? parseAmount(typed[key]) : 0);
   const field = (key: string) => ({
     value: typed[key] ?? '',
@@ -188,6 +217,7 @@ function BalanceForm({ policy, terms }: Props & { terms: Terms }) {
   return (
     <Change
       label={words.saveForBureau}
+      kept={kept}
       isReady={sums.length > 0 && Object.keys(typed).every((key) => fenOf(key) !== null)}
       task={task}
     >
@@ -216,12 +246,13 @@ function Balances({ policy }: Props) {
 function ClassForm({ policy, terms }: Props & { terms: Terms }) {
   const hasEnded = policy.state === 'ended';
   const firstDay = new Date(Date.parse(hasEnded ? policy.to : today()) + 86_400_000).toISOString().slice(0, 10);
-  const [chosen, setChosen] = useState('');
-  const [from, setFrom] = useState(firstDay);
-  const [code, setCode] = useState('');
-  const [form, setForm] = useState('');
-  const [consentCode, setConsentCode] = useState('');
-  const [hasNoCode, setNoCode] = useState(false);
+  const kept = keptFor(policy, 'class');
+  const [chosen, setChosen] = useKept(`${kept}class`, '');
+  const [from, setFrom] = useKept(`${kept}from`, firstDay);
+  const [code, setCode] = useKept(`${kept}code`, '');
+  const [form, setForm] = useKept(`${kept}form`, '');
+  const [consentCode, setConsentCode] = useKept(`${kept}consent`, '');
+  const [hasNoCode, setNoCode] = useKept(`${kept}noCode`, false);
   const needsEvidence = !hasEnded && !isGroupProduct(terms);
   const byOfficer = needsEvidence && !normalized(code);
   const task = async (client: Client) => {
@@ -235,6 +266,7 @@ function ClassForm({ policy, terms }: Props & { terms: Terms }) {
   return (
     <Change
       label={byOfficer ? words.saveForBureau : words.changeClass}
+      kept={kept}
       isReady={Boolean(chosen && from && hasEvidence)}
       task={task}
     >
@@ -300,14 +332,14 @@ export function EndUnpaid({ product, onChanged }: { product: string; onChanged: 
   const [isOpen, setOpen] = useState(false);
   const task = async (client: Client) => {
     let ended = 0;
-    let after: string | undefined;
-    do {
-      const page = await client.post('/v1/policies/end', {
-        body: { reason: 'unpaid', all: true, product: product || undefined, after },
-      });
+    let after: string | null | undefined;
+    while (after !== null) {
+      const body = { request_id: randomHex(16), reason: 'unpaid' as const, all: true, product: product || undefined, after };
+      const page = await client.post('/v1/policies/end', { body });
       ended += page.policies.length;
-      after = page.next ?? undefined;
-    } while (after);
+      // A repeat does not say where to go on, so the same page is asked again for what is left.
+      if (!page.repeated) after = page.next ?? null;
+    }
     onChanged();
     return () => words.cancelled(ended);
   };

@@ -72,13 +72,13 @@ export function SendChanges({ onChanged }: { onChanged: () => void }) {
   const others = sent.others.length ? words.remaining(sent.others.map(shortId).join(', ')) : '';
   return (
     <>
-      <FileButton label={enrolWords.sendSigned} onFile={send} />
-      <div class="whole-row">
-        <WriteState write={write} done={words.changed(sent.policies) + claims + others} />
-        {sent.restored.length > 0 && <p>{words.restoredCover(sent.restored.join(', '))}</p>}
-        {sent.unpaid.length > 0 && <p class="strong">{words.premiumsReturned(sent.unpaid.join(', '))}</p>}
-        {sent.lost.length > 0 && <p class="strong">{words.lostCover(sent.lost.join(', '))}</p>}
+      <div class="row no-print">
+        <FileButton class="small" label={enrolWords.sendSigned} onFile={send} />
       </div>
+      <WriteState write={write} done={words.changed(sent.policies) + claims + others} />
+      {sent.restored.length > 0 && <p>{words.restoredCover(sent.restored.join(', '))}</p>}
+      {sent.unpaid.length > 0 && <p class="strong">{words.premiumsReturned(sent.unpaid.join(', '))}</p>}
+      {sent.lost.length > 0 && <p class="strong">{words.lostCover(sent.lost.join(', '))}</p>}
     </>
   );
 }

@@ -1,12 +1,23 @@
 // An insurer's policies by holder, state and product. The list names no person.
 
 import { useState } from 'preact/hooks';
-import { api, day, dayRange, type GetAnswer, type GetQuery, today, useLoad, usePages, wordFor } from '../../core';
+import {
+  api,
+  day,
+  dayRange,
+  type GetAnswer,
+  type Load,
+  today,
+  useInAddress,
+  useKept,
+  useLoad,
+  usePages,
+  wordFor,
+} from '../../core';
 import { common, Form, Id, Panel, Select, Table, TextField } from '../../ui';
 import { allProducts, isOwn, nameOf } from './data';
 import { enrolWords } from './enrol_words';
 import { EndUnpaid, mayChange, PolicyActions } from './policy_actions';
-import { SendChanges } from './policy_approval';
 import { refusalWords, stateWords, policyWords as words } from './policy_words';
 import { words as termWords } from './words';
 
@@ -15,6 +26,7 @@ type Row = GetAnswer<'/v1/policies'>['policies'][number];
 const STATES = ['active', 'pending', 'ended', 'lapsed', 'refund_due', 'refunded'] as const;
 
 export function PolicyState({ of: { state, from, to } }: { of: { state: string; from: string; to: string } }) {
+  if (state === 'ended' && to >= today()) return <span class="chip warn">{words.endsOn(to)}</span>;
   let shown = state;
   if (state === 'active') shown = to < today() ? 'over' : from > today() ? 'notBegun' : 'inForce';
   const tone = shown === 'inForce' ? 'ok' : ['pending', 'refund_due'].includes(shown) ? 'warn' : '';
@@ -35,21 +47,8 @@ function stateOf(row: Row) {
   );
 }
 
-export function PolicyList() {
-  const [filter, setFilter] = useState({ holder: '', state: '', product: '' });
-  const [holder, setHolder] = useState('');
-  const products = useLoad(allProducts, []).data?.filter(isOwn) ?? [];
-  const rows = usePages(
-    async (page) => {
-      const answer = await api.get('/v1/policies', { query: { ...filter, ...page } as GetQuery<'/v1/policies'> });
-      return { rows: answer.policies, next: answer.next };
-    },
-    [filter],
-  );
-  const field = (name: 'state' | 'product') => ({
-    value: filter[name],
-    onChange: (value: string) => setFilter({ ...filter, holder: holder.trim(), [name]: value }),
-  });
+export function PolicyTable({ rows }: { rows: Load<Row[]> }) {
+  const products = useLoad(allProducts, []).data ?? [];
   const productOf = (row: Row) => {
     const version = products
       .find(({ product }) => product === row.product)
@@ -64,48 +63,72 @@ export function PolicyList() {
     );
   };
   return (
+    <Table
+      rows={rows}
+      rowKey={(row) => row.policy}
+      empty={words.noPolicies}
+      columns={[
+        { title: enrolWords.policy, class: 'nowrap', cell: (row) => <Id of={row.policy} /> },
+        { title: termWords.product, cell: productOf },
+        { title: words.holder, cell: (row) => row.holder || undefined },
+        { title: enrolWords.cover, class: 'nowrap', cell: (row) => dayRange(row.from, row.to) },
+        { title: termWords.premium, cell: (row) => termWords[row.premium_source as 'cash'] },
+        { title: words.state, cell: stateOf },
+        {
+          title: '',
+          cell: (row) => (
+            <div class="row links">
+              <PolicyActions policy={row} look="small plain" onChanged={rows.reload} />
+            </div>
+          ),
+        },
+      ]}
+    />
+  );
+}
+
+/** `round` changes when policies have changed elsewhere on the page. */
+export function PolicyList({ round }: { round: number }) {
+  const [state, setState] = useInAddress<string>('state', '', STATES);
+  const [product, setProduct] = useInAddress('product', '');
+  const [holder, setHolder] = useKept('policies/holder', '');
+  const [typed, setTyped] = useState(holder);
+  const products = useLoad(allProducts, []).data?.filter(isOwn) ?? [];
+  const rows = usePages(
+    async (page) => {
+      const answer = await api.get('/v1/policies', { query: { holder, state, product, ...page } });
+      return { rows: answer.policies, next: answer.next };
+    },
+    [holder, state, product, round],
+  );
+  const withHolder = (set: (value: string) => void) => (value: string) => {
+    setHolder(typed.trim());
+    set(value);
+  };
+  return (
     <>
       <p class="small soft">{enrolWords.askForPerson}</p>
       <Panel>
-        <Form class="fields padded" onSubmit={() => setFilter({ ...filter, holder: holder.trim() })}>
-          <TextField label={words.holder} value={holder} onChange={setHolder} />
+        <Form class="fields padded" onSubmit={() => setHolder(typed.trim())}>
+          <TextField label={words.holder} value={typed} onChange={setTyped} />
           <Select
             label={words.state}
-            {...field('state')}
+            value={state}
+            onChange={withHolder(setState)}
             options={[['', common.all], ...STATES.map((one) => [one, stateWords[one]] as const)]}
           />
           <Select
             label={termWords.product}
-            {...field('product')}
+            value={product}
+            onChange={withHolder(setProduct)}
             options={[['', common.all], ...products.map((one) => [one.product, nameOf(one.versions[0]?.name)] as const)]}
           />
           <button type="submit" class="button">
             {words.filter}
           </button>
-          {mayChange() && filter.state === 'pending' && <EndUnpaid product={filter.product} onChanged={rows.reload} />}
-          {mayChange() && <SendChanges onChanged={rows.reload} />}
+          {mayChange() && state === 'pending' && <EndUnpaid product={product} onChanged={rows.reload} />}
         </Form>
-        <Table
-          rows={rows}
-          rowKey={(row) => row.policy}
-          empty={words.noPolicies}
-          columns={[
-            { title: enrolWords.policy, class: 'nowrap', cell: (row) => <Id of={row.policy} /> },
-            { title: termWords.product, cell: productOf },
-            { title: words.holder, cell: (row) => row.holder || undefined },
-            { title: enrolWords.cover, class: 'nowrap', cell: (row) => dayRange(row.from, row.to) },
-            { title: termWords.premium, cell: (row) => termWords[row.premium_source as 'cash'] },
-            { title: words.state, cell: stateOf },
-            {
-              title: '',
-              cell: (row) => (
-                <div class="row links">
-                  <PolicyActions policy={row} look="small plain" onChanged={rows.reload} />
-                </div>
-              ),
-            },
-          ]}
-        />
+        <PolicyTable rows={rows} />
       </Panel>
     </>
   );

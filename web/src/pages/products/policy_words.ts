@@ -5,6 +5,7 @@ const policies = (n: number) => plural(n, 'policy', 'policies');
 export const policyWords = defineWords({
   holder: ['投保单位', 'Employer or school'],
   state: ['状态', 'State'],
+  endsOn: (day: string) => [`将于 ${day} 提前终止`, `ends early on ${day}`],
   filter: ['筛选', 'Filter'],
   noPolicies: [
     '没有符合条件的保单。单位名称须与导入名单时填写的一致。',
@@ -121,7 +122,7 @@ export const policyWords = defineWords({
   saveForBureau: ['生成文件，送医保局签字', 'Save a file for the bureau'],
   savedForBureau: [
     '文件已保存，尚未生效。经医保局签字后，在保单列表上方“提交已签字的文件”。',
-    'The file is saved. It counts once the bureau has signed it and you have sent it with "Send a signed file" above the list of policies.',
+    'The file is saved. It counts once the bureau has signed it and you have sent it with "Send a signed file" under Policies.',
   ],
   change: ['变更内容', 'Change'],
   aboutApproval: [

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { api, dayTime, download, fits, go, hasRole, link, listed, type PageProps, shortId, useLoad } from '../../core';
+import { api, dayTime, download, fits, go, hasRole, link, listed, type PageProps, shortId, useKept, useLoad } from '../../core';
 import { Empty, Facts, FileButton, Head, Id, Loaded, Panel, SearchField, Table, Tabs } from '../../ui';
 import { allProducts, isOwn, mayWrite, nameOf, percent, type Terms } from './data';
 import { firstDesign } from './design';
@@ -98,14 +98,14 @@ function Published({ id, version, onFile }: OnFile & { id: string; version?: num
 
 function ProductList({ onFile, onDraft }: OnFile & { onDraft: (draft: Draft) => void }) {
   const products = useLoad(allProducts, []);
-  const [search, setSearch] = useState('');
+  const [search, setSearch] = useKept('search/products', '');
   const data = products.data
     ?.flatMap((product) => product.versions.map((version, at) => ({ ...product, ...version, isNewest: at === 0 })))
     .filter((row) => fits(search, row.name?.zh, row.name?.en, row.publisher_name, row.product));
   return (
     <>
       <Head title={words.products}>
-        <SearchField label={words.searchProducts} onSearch={setSearch} />
+        <SearchField label={words.searchProducts} value={search} onSearch={setSearch} />
         <FileButton label={words.checkFile} onFile={onFile} />
         <button
           type="button"

@@ -16,6 +16,7 @@ import {
 } from '../../core';
 import { Checkbox, FileButton, Loaded, Panel, Select, WriteButton, WriteState } from '../../ui';
 import { allProducts, isOwn, type ListFile, mayWrite, nameOf, type Product, saveJson } from './data';
+import { discardPublished } from './kept_design';
 import { sharingWords } from './sharing_words';
 import { words } from './words';
 
@@ -58,6 +59,7 @@ function PublishAs({ checked, isShared, lists, letter, follows, products }: Prop
       const asked = { body: { ...body, change_cover_basis: changesBasis } };
       if (!isShared) {
         const published = await client.post('/v1/products', asked).catch(explainBasis);
+        await discardPublished(body.content_base64, lists);
         return go(`products/${published.product}`, { version: body.version });
       }
       const { institution, product } = await api.post('/v1/products/registration', asked).catch(explainBasis);

@@ -228,7 +228,12 @@ export function Simulation({ files, lists, insured, classes, firstBills }: Props
       <Form class="fields padded options" onSubmit={() => run(bills)}>
         <TextField label={words.weight} inputMode="decimal" {...field('weight')} error={!isWeight && words.badWeight} />
         <TextField label={words.growth} {...field('growth')} error={growth === null && words.badPercent} />
-        <TextField label={words.goal} inputMode="decimal" {...field('goal')} />
+        <TextField
+          label={words.goal}
+          inputMode="decimal"
+          {...field('goal')}
+          error={parseRatio(typed.goal) === null && words.badPercent}
+        />
         <FileButton class={bills ? '' : 'main'} label={words.selectBills} onFile={run} />
         <button type="submit" class={bills ? 'button main' : 'button'} disabled={!bills || !isReady || load.loading}>
           {load.loading ? words.running : words.simulate}

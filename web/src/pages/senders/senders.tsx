@@ -1,7 +1,6 @@
 // How the files of each sender are read. A layout is saved from the preview of a list.
 
-import { useState } from 'preact/hooks';
-import { api, type Client, defineWords, type GetAnswer, listed, normalized, useLoad } from '../../core';
+import { api, type Client, defineWords, forget, type GetAnswer, listed, normalized, useKept, useLoad } from '../../core';
 import { ENCODINGS, Head, Id, Panel, Select, Table, TextField } from '../../ui';
 import { FormAction } from '../counter/visit';
 
@@ -39,9 +38,13 @@ const Layouts = ({ of }: { of: Sender }) => (
 );
 
 function SetEncoding({ onSaved }: { onSaved: () => void }) {
-  const [name, setName] = useState('');
-  const [encoding, setEncoding] = useState('GB18030');
-  const save = (client: Client) => client.post('/v1/senders', { body: { name: normalized(name), encoding } }).then(onSaved);
+  const [name, setName] = useKept('senders/name', '');
+  const [encoding, setEncoding] = useKept('senders/encoding', 'GB18030');
+  const save = async (client: Client) => {
+    await client.post('/v1/senders', { body: { name: normalized(name), encoding } });
+    forget('senders/');
+    onSaved();
+  };
   return (
     <FormAction label={words.setEncoding} confirm={words.save} needsNoForm act={save}>
       <TextField label={words.name} required value={name} onChange={setName} />
