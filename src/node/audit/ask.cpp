@@ -106,12 +106,13 @@ void add_window(json& answer, const Window& window) {
 Result<contracts::Purpose> purpose_of_person_question(const Services& services,
                                                       const contracts::MemberState& member) {
   if (is_authority(services) && kAuditRoles.allow(member)) return contracts::Purpose::hoperat;
-  if (api::is_own_kind(services, InstitutionKind::hospital) && member.has(Role::data_officer)) {
-    return contracts::Purpose::patrqt;
+  if (api::is_own_kind(services, InstitutionKind::hospital)) {
+    if (member.has(Role::data_officer)) return contracts::Purpose::patrqt;
+    if (member.has(Role::compliance)) return contracts::Purpose::hoperat;
   }
   return fail(Errc::not_authorized,
               "only auditors and officers of the bureau or regulator may ask about a person, and a "
-              "hospital's data officer for a person at the counter");
+              "hospital's data officer for a person at the counter, or its compliance officer");
 }
 
 bool can_record(const Services& services) {

@@ -10,6 +10,7 @@
 #include "node/claims/accounts/account_routes.h"
 #include "node/records/emergency/emergency_api.h"
 #include "node/records/emergency/emergency_log.h"
+#include "node/runtime/api/api_json.h"
 
 namespace baolian::node {
 namespace {
@@ -39,10 +40,11 @@ void add_emergencies_of(const Services& services, EmergencyLog& log, const Insti
 Result<v1::CountEmergencies::Out> count_emergencies(const ApiCall& call,
                                                     const v1::CountEmergencies::In& in) {
   const Services& services = call.services;
-  if (!is_authority(services)) {
+  const bool sees_all = is_authority(services);
+  if (!sees_all && !api::is_own_kind(services, ledger::InstitutionKind::hospital)) {
     return fail(Errc::not_authorized,
                 "only a bureau or a regulator compares the hospitals. A hospital finds its own "
-                "emergency accesses with `baolian risk list`");
+                "emergency accesses here");
   }
   const std::int16_t zone = services.genesis.utc_offset_minutes;
   auto month = static_cast<std::uint16_t>(
@@ -57,7 +59,7 @@ Result<v1::CountEmergencies::Out> count_emergencies(const ApiCall& call,
   EmergencyLog log(services.chain);
   for (const InstitutionId& id : all_institutions(services.state())) {
     const auto one = contracts::find_institution(services.state(), id);
-    if (one && one->is(ledger::InstitutionKind::hospital))
+    if (one && one->is(ledger::InstitutionKind::hospital) && (sees_all || id == services.self))
       add_emergencies_of(services, log, id, window, out);
   }
   std::ranges::stable_sort(out.hospitals, std::greater(), &v1::EmergenciesOfHospital::accesses);

@@ -55,7 +55,6 @@ json lacking_lines_json(const access_log::Log& log, std::set<const access_log::A
 Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
   TRY(const SystemView system, system_of_request(logs, call));
   TRY(const std::uint64_t sends, api::query_number(call.http, "send", 0));
-  if (sends != 0) TRY(Roles{Role::data_officer}.require(call.member));
   TRY(const access_log::Log log, log_of_request(call));
   access_log::Intake intake = logs.read_anew(system.name, log);
   TRY(ExportCheck check, compare_export(call.services, logs, system.name, intake.accesses));
@@ -213,7 +212,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
       {.method = "POST",
        .path = "/v1/accesses/*/check",
        /// `lines` has the first 1,000 that were not reported. `only_at_node` covers the time
-       /// between the export's first and last line. `send=1` needs a data officer.
+       /// between the export's first and last line.
        .summary = "Compares an export of a system's log with what the node got.",
        .roles = kInspectors,
        .retry = Retry::runs_again,

@@ -202,6 +202,7 @@ def check_traces(net):
     counted = net.cli("bureau-auditor", "audit", "emergencies")
     rows = [(one["hospital"], member["accesses"], member["records"]) for one in counted["hospitals"] for member in one["members"]]
     check(counted["complete"] and rows == [(net.institution("hospital-b"), 5, 3), (net.institution("hospital-a"), 1, 1)], f"the month: {counted}")
+    check(net.cli(OFFICER, "audit", "emergencies")["hospitals"] == counted["hospitals"][:1], "a hospital counts only its own")
     check(not net.cli("bureau-auditor", "audit", "emergencies", "--month", "2020-01")["hospitals"], "another month")
     check(net.cli("insurer-a-compliance", "audit", "emergencies", fine=None)["code"] == "not_authorized", "an insurer gets no counts")
     for node in ("hospital-a", "hospital-b"):

@@ -163,8 +163,9 @@ def check_export(net, count):
         command = ["access", "check", write(net, "export.csv", heading + "".join(lines)), "--system", "large"]
         answer = net.cli("hospital-a-compliance", *command, fine=(1,))
         check([line["line"] for line in answer["lines"]] == [gone + 2] and answer["only_at_node"] == 0, answer)
-    check(net.cli("hospital-a-compliance", *command, "--send", fine=None)["code"] == "not_authorized", "an inspector sends nothing")
-    check(net.cli(OFFICER, *command, "--send")["sent"] == 1, "the line is sent")
+    replacing = "access", "send", write(net, "one.csv", HEADING + lines[gone]), "--system", "large", "--replace"
+    check(net.cli("hospital-a-compliance", *replacing, fine=None)["code"] == "not_authorized", "a compliance officer replaces no line")
+    check(net.cli("hospital-a-compliance", *command, "--send")["sent"] == 1, "the line is sent")
     report(net, "large")
     ended = net.cli(OFFICER, "access", "end", "--system", "large")
     check((ended["state"], ended["missing"], ended["due_ms"]) == ("ended", 0, None), ended)

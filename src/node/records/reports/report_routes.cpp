@@ -19,6 +19,8 @@ namespace {
 using api::json;
 
 constexpr Roles kLogSenderRoles = {Role::gateway, Role::agent, Role::data_officer};
+/// A compliance officer adds lines, but replaces none and changes no list of patients or staff.
+constexpr Roles kLineSenderRoles = kLogSenderRoles | Role::compliance;
 
 Result<input::TableChoices> choices_of_log_request(const ApiCall& call) {
   const auto given = [&](const char* name) {
@@ -46,6 +48,7 @@ Result<std::string> take_lines(KeptLogs& logs, const ApiCall& call, const access
   if (!is_readable && !system_of_request(logs, call)) return is_readable.error();
   return_freed_memory(call.http.body.size());
   TRY(const std::uint64_t replaces, api::query_number(call.http, "replace", 0));
+  if (replaces == 1) TRY(kLogSenderRoles.require(call.member));
   TRY(const TakenLog taken, logs.take(call.path[2], log, sender_of_request(call)));
   TRY(is_readable);
   json out = api::answer_json(taken.counts);
@@ -260,6 +263,7 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
                            "with_other_patient?:int replaced?:int misreported?:int" +
                            kRejectedMembers,
                        take_log);
+  log.roles = kLineSenderRoles;
   log.parameters = log.parameters + options + fhir_client_parameters();
   ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
                          "resourceType id? issue:[{severity code diagnostics}]", take_audit_event);
@@ -333,7 +337,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .path = "/v1/accesses/*/report",
        /// Answers once the queued accesses are on the chain, or with `busy` if they still wait.
        .summary = "Reports the queued accesses of a system at once.",
-       .roles = kLogSenderRoles,
+       .roles = kLineSenderRoles,
        .retry = Retry::kept_answer,
        .is_known_by_content = true,
        .allows_token = true,
