@@ -7,6 +7,7 @@ import { Verify } from './verify';
 
 export { zipSync } from 'fflate';
 export { compare } from './checkpoint';
+export { readGiven, TooLarge } from './files';
 
 /** Returns the function that removes the reports. */
 export function showReports(element: Element, language: Language, files: Record<string, Uint8Array>, genesis: Uint8Array) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { check, expectError, net, newPage, PHONE, press, see, signIn, story } from '../harness';
+import { check, expectError, net, newPage, PHONE, press, saveBy, see, signIn, story } from '../harness';
 
 const OFFICER = 'hospital-a-registrar';
 
@@ -15,6 +15,40 @@ async function sendBrokenLog(page: Page, time: string, person: string) {
   const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the unreadable lines')]);
   assert.equal(readFileSync(await saved.path(), 'utf8'), `\uFEFFtime,reader,person,action\n${broken}`);
 }
+
+story('a compliance officer uploads a log, and searches it by person and by employee', async () => {
+  const [person, other] = [net.newPerson(), net.newPerson()];
+  const time = new Date(Date.now() - 60_000).toISOString();
+  const lines = [`${time},D71,${person},R`, `${time},D72,${person},U`, `${time},D71,${other},U`];
+  writeFileSync(`${net.root}/pacs.csv`, ['time,reader,person,action', ...lines].join('\n'));
+  const page = await signIn('hospital-b-compliance', '#/access-logs');
+  await press(page, 'Connect a system');
+  await page.getByRole('textbox', { name: 'System' }).fill('pacs');
+  await page.getByLabel('Send a log').setInputFiles(`${net.root}/pacs.csv`);
+  await see(page, '3 new accesses');
+  await press(page, 'Report now');
+  await see(page, 'The report is on the chain');
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('link', { name: 'Audit search' }).click();
+  await page.getByLabel('ID number').fill(person);
+  await page.keyboard.press('Enter');
+  await see(page, '2 only reported');
+  await see(page, 'Your question is recorded too');
+  const { entries } = await net.cli('hospital-b-compliance', 'audit', 'staff', '--action', 'audit person');
+  assert.equal(entries.at(-1).about, person);
+
+  await page.getByRole('row', { name: 'opened' }).getByRole('link').click();
+  await see(page, 'What did this employee access');
+  await press(page, /^Search$/);
+  await see(page, 'The evidence is not only about this employee');
+  const rows = readFileSync(await saveBy(page, 'Save as CSV'), 'utf8')
+    .split('\r\n')
+    .filter((row) => row.includes(',pacs,'));
+  assert.deepEqual(rows.map((row) => row.split(',')[9]).sort(), ['changed', 'opened']);
+  assert.equal(new Set(rows.map((row) => row.split(',')[3])).size, 1);
+  await net.cli('hospital-b-registrar', 'access', 'end', '--system', 'pacs');
+});
 
 story('a clerk connects a system and finds a lost line; auditor, counter and phone see the accesses', async () => {
   const person = net.newPerson();

@@ -166,7 +166,9 @@ story('an administrator issues a token for a system and ends it', async () => {
   await press(page, 'New token');
   await page.getByLabel('Purpose').fill('出院上报');
   await page.getByLabel('Network addresses').fill('127.0.0.1，127.1.0.0/16');
-  await page.getByLabel('POST /v1/discharges', { exact: true }).check();
+  await press(page, 'Issue the token');
+  await see(page, 'Select at least one job');
+  await page.getByLabel('Access log sender').check();
   await check(page, 'token');
   await press(page, 'Issue the token');
   await see(page, 'shown only now');
@@ -174,9 +176,14 @@ story('an administrator issues a token for a system and ends it', async () => {
   await press(page, /^End$/);
   await press(page, 'End this token');
   await see(page, /^ended$/);
+  await page.getByRole('cell', { name: 'Access log sender', exact: true }).waitFor();
   await check(page, 'systems');
   const [{ routes, networks, state }] = (await net.get(SECURITY, '/v1/tokens')).tokens;
-  assert.deepEqual([routes, networks.length, state], [['POST /v1/discharges'], 2, 'ended']);
+  const sent = ['*', '*/AuditEvent', '*/report', 'patients', 'staff'].map((end) => `POST /v1/accesses/${end}`);
+  assert.deepEqual(
+    [routes.sort(), networks.length, state],
+    [['GET /v1/accesses/*/metadata', ...sent, 'POST /v1/visits'], 2, 'ended'],
+  );
 });
 
 story('a parameter is proposed in its unit, and an older proposal for it says that it is replaced', async () => {

@@ -313,7 +313,16 @@ story('an auditor follows a claim through the chain explorer and takes evidence'
   await ask(page);
   await see(page, 'all 64 digits');
   assert.ok(!page.url().includes(person));
-  await page.getByLabel('Height, hash or id').fill(claim);
+  for (const address of ['/1,070', '/abc', '/1/x', '/1/0/0', '/-1', '/1?from=x', '?find=xyz']) {
+    await page.evaluate((end) => location.assign(`#/chain${end}`), address);
+    await see(page, 'This address names no height or id');
+    await page.goBack();
+    await see(page, 'Newest blocks');
+  }
+  await page.getByLabel('Height, hash or id').fill('abcdef01');
+  await ask(page);
+  await see(page, 'No id that you may see begins with abcdef01');
+  await page.getByLabel('Height, hash or id').fill(claim.slice(0, 8));
   await ask(page);
   const [{ height, leaf }] = (await net.cli(AUDITOR, 'chain', 'search', claim)).operations;
   await page.locator(`.explorer a[href="#/chain/${height}"]`).first().click();
@@ -322,8 +331,12 @@ story('an auditor follows a claim through the chain explorer and takes evidence'
   await page.locator(`a[href="#/chain/${height}/${leaf}"]`).click();
   await see(page, 'All facts on the chain');
   await check(page, 'explorer-operation');
-  const file = unzipSync(readFileSync(await saveBy(page, 'Save the evidence')))['1-operation.json'];
-  assert.ok(new TextDecoder().decode(file).includes(claim));
+  assert.doesNotMatch((await page.locator('.explorer').textContent()) ?? '', /:\d\d\.\d{3}/);
+  const archive = await saveBy(page, 'Save the evidence');
+  assert.ok(new TextDecoder().decode(unzipSync(readFileSync(archive))['1-operation.json']).includes(claim));
+  await open(page, 'Checkpoints');
+  await page.locator('input[type=file]').setInputFiles(archive);
+  await see(page, 'Same: the saved block');
   await page.goto(`${net.url(AUDITOR)}/#/audit?claim=${claim}`);
   await page.locator(`h1 a[href="#/chain?find=${claim}"]`).waitFor();
 });

@@ -1,13 +1,59 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { check, net, press, saveBy, see, signIn, story } from '../harness';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { unzipSync } from 'fflate';
+import { check, type Json, net, press, saveBy, see, signIn, story, waitFor } from '../harness';
 
-story('a doctor opens the records of an unconscious patient, and the bureau counts it', async () => {
+async function reviewFlag(person: string, summary: string) {
+  const officer = 'hospital-b-compliance';
+  const { flag, member } = await waitFor('the flag', async () =>
+    (await net.get(officer, '/v1/risk/flags')).flags.find((one: Json) => one.topic === 'emergency'),
+  );
+  await waitFor('both records', async () => (await net.get(officer, `/v1/risk/flags/${flag}`)).records.length === 2);
+  const page = await signIn(officer, '#/flags');
+  await page.getByRole('cell', { name: `Member without a name (${member.slice(0, 8)})` }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('row', { name: new RegExp(`${summary.slice(0, 8)}.*received`) }).waitFor();
+  await see(page, person);
+  assert.deepEqual([await dialog.locator('tbody tr').count(), await dialog.getByRole('link').count()], [2, 0]);
+  await dialog.getByRole('button', { name: 'Unfounded' }).click();
+  await page.getByLabel('Reason').fill('抢救记录属实');
+  await check(page, 'flag-emergency');
+  await page.keyboard.press('Escape');
+  await page.getByRole('row', { name: 'Emergency' }).getByRole('button', { name: 'Unfounded' }).click();
+  assert.equal(await page.getByLabel('Reason').inputValue(), '抢救记录属实');
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('link', { name: 'Emergency accesses' }).click();
+  await press(page, /^List$/);
+  await see(page, '2 emergency accesses.');
+  await see(page, summary.slice(0, 8));
+  assert.equal(await page.getByRole('link', { name: summary.slice(0, 8) }).count(), 0);
+}
+
+async function listAndSave(summary: string) {
+  const page = await signIn('bureau-auditor', '#/emergencies');
+  await press(page, 'List all 2');
+  await see(page, '2 emergency accesses.');
+  await check(page, 'emergency-accesses');
+  const rows = readFileSync(await saveBy(page, 'Save as CSV'), 'utf8')
+    .split('\r\n')
+    .filter((row) => row.includes(',Emergency access,'));
+  assert.equal(rows.length, 2);
+  assert.match(rows[0] ?? '', new RegExp(`^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d,.*,${summary},.+,received,`));
+  const files = unzipSync(readFileSync(await saveBy(page, 'Save the evidence')));
+  const text = (name: string) => new TextDecoder().decode(files[name]);
+  assert.match(text('README.txt'), /not only about emergencies/);
+  writeFileSync(`${net.root}/emergencies.json`, text('1-reads_by_institution.json'));
+  await net.call('verify', `${net.root}/emergencies.json`);
+  assert.ok(text('1-reads_by_institution.json').includes(summary));
+}
+
+story('a doctor opens the records of an unconscious patient, and an officer and an auditor list what was opened', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
-  await net.reportStay(person, [['华法林钠片', 4321, 'A']], { diagnosis: ['I48.900', '心房颤动'] });
+  await net.call('support.console_audit.report_with_code_map', person, [['华法林钠片', 4321, 'A']], ['E11.900', '糖尿病']);
   const summary = { person: { value: person }, class: 'clinical_summary', content_base64: btoa('allergic to penicillin') };
-  await net.post('hospital-a-doctor', '/v1/records', summary);
+  const [, { record }] = await net.post('hospital-a-doctor', '/v1/records', summary);
   await net.post('hospital-a-doctor', '/v1/records', { ...summary, class: 'image', level: 4 });
 
   const page = await signIn('hospital-b-doctor', '#/emergency');
@@ -23,7 +69,7 @@ story('a doctor opens the records of an unconscious patient, and the bureau coun
   await check(page, 'emergency');
   await press(page, /^Open$/);
   await see(page, '华法林钠片');
-  await see(page, 'I48.900');
+  await page.getByRole('row', { name: /E11.900.*2型糖尿病/ }).waitFor();
   assert.doesNotMatch(await page.getByRole('dialog').innerText(), /4,?321/);
   await check(page, 'emergency-bill');
   await page.keyboard.press('Escape');
@@ -39,7 +85,8 @@ story('a doctor opens the records of an unconscious patient, and the bureau coun
   await press(own, /^Open$/);
   await see(own, '华法林钠片');
 
-  await see(await signIn('bureau-auditor', '#/emergencies'), '2 in all');
+  await reviewFlag(person, record);
+  await listAndSave(record);
 });
 
 story("a doctor reads an own record, and another hospital's doctor needs a consent", async () => {

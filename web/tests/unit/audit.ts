@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { config, language } from '../../src/core';
+import { config, language, startOfDay } from '../../src/core';
 import { type Access, type Basis, outcomeText } from '../../src/pages/audit/access_words';
 import { notInEvidence } from '../../src/pages/audit/evidence';
 import { accessSummary, personSummary } from '../../src/pages/audit/findings';
 import { type Gapped, gapTexts } from '../../src/pages/audit/gaps';
 import type { Reported, System } from '../../src/pages/audit/report_words';
+import { logPeriod } from '../../src/pages/audit/reported';
 
 const access = (more: Partial<Access>) =>
   ({ reader: 'a', reader_name: 'A', outcome: 'read', time_ms: 10, height: 1, ...more }) as Access;
@@ -16,6 +17,14 @@ test('a look at a decision is only stated', () => {
   const reported = [{ kind: 'opened', count: 1 } as Reported];
   assert.match(outcomeText(look), /the decision/);
   assert.match(accessSummary({ accesses: [access({}), look], reported }), /^1 access enforced.*2 only reported/);
+});
+
+test("a log's period never runs backwards", () => {
+  language.set('en');
+  const from = startOfDay('2027-03-05');
+  const until = (ms: number) => logPeriod({ complete_from_ms: from, complete_until_ms: from + ms } as System);
+  assert.equal(until(3_600_000), 'log from 2027-03-05 until 2027-03-05 01:00');
+  assert.equal(until(-3_600_000), 'no period is completely reported yet');
 });
 
 test('each gap of an answer has its warning', () => {

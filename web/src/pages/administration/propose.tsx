@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { api, badInput, type GetAnswer, memberKey, readTextFile, shortId, useWrite } from '../../core';
+import { api, badInput, forget, type GetAnswer, memberKey, readTextFile, shortId, useKept, useWrite } from '../../core';
 import { ranked } from '../../core/order';
 import { Dialog, Facts, FileButton, Form, Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
 import type { Change } from '../../worker/proposal';
@@ -127,16 +127,20 @@ const cardsLabel = (cards: File[] = []) =>
 
 export function NewProposal({ network, onClose, onDone }: { network: Network; onClose: () => void; onDone: () => void }) {
   const [entered, setEntered] = useState<Entered>({ kind: 'add', target: '', value: '' });
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useKept('proposal/reason', '');
   const [checked, setChecked] = useState<Checked | null>(null);
   const write = useWrite();
   const { kind } = entered;
   const targets = targetsOf(kind, network);
+  const done = () => {
+    forget('proposal/');
+    onDone();
+  };
   const review = () => write.run(async () => setChecked(await check(reason.trim(), await changeOf(entered, network))));
   return (
     <Dialog title={proposeWords.title} onClose={onClose}>
       {checked ? (
-        <Review {...checked} network={network} onBack={() => setChecked(null)} onDone={onDone} />
+        <Review {...checked} network={network} onBack={() => setChecked(null)} onDone={done} />
       ) : (
         <Form onSubmit={review}>
           <Select

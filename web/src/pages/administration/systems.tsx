@@ -11,7 +11,6 @@ import {
   download,
   type GetAnswer,
   hasRole,
-  inLanguage,
   listed,
   normalized,
   now,
@@ -37,7 +36,7 @@ import {
   WriteState,
 } from '../../ui';
 import { type Member, nameOf } from './members';
-import { ROUTES_IN_CHINESE } from './route_words';
+import { aboutJobWords, type Job, jobFormWords, jobName, jobsHere, jobsOfToken, routesOfJob } from './token_jobs';
 import { tokenWords, words } from './words';
 
 const DAYS_MAX = 364;
@@ -48,6 +47,7 @@ type Choices = Awaited<ReturnType<typeof readChoices>>;
 async function readChoices() {
   const [{ members }, { routes }] = await Promise.all([api.get('/v1/members'), api.get('/v1/routes')]);
   return {
+    members,
     programs: members.filter((one) => one.kind === 'system' && one.valid && !one.program),
     routes: routes.filter((one) => one.allows_token).map((one) => ({ ...one, name: `${one.method} ${one.path}` })),
   };
@@ -63,11 +63,11 @@ function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (token:
     onChange: (value: string) => setEntry((old) => ({ ...old, [name]: value })),
   });
   const roles: string[] = programs.find((one) => one.member === entry.member)?.roles ?? [];
-  const allowed = routes.filter((route) => route.roles.some((role) => roles.includes(role)));
+  const routesOf = (job: Job) => routesOfJob(job, routes, roles);
   const issue = () =>
     write.run(async () => {
-      const chosen = allowed.map(({ name }) => name).filter((name) => ticked[name]);
-      if (!chosen.length) throw badInput(tokenWords.noRoutes);
+      const chosen = [...new Set(jobsHere().flatMap((job) => (ticked[job] ? routesOf(job) : [])))];
+      if (!chosen.length) throw badInput(jobFormWords.chooseOne);
       const networks = normalized(entry.networks)
         .split(/[\s,;、]+/)
         .filter(Boolean);
@@ -83,22 +83,29 @@ function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (token:
         <TextField label={words.validTo} type="date" required min={today()} max={lastDay} {...field('to')} />
       </div>
       <TextField label={tokenWords.networks} hint={tokenWords.aboutNetworks} required {...field('networks')} />
-      <fieldset>
-        <legend>{tokenWords.routes}</legend>
-        <div class="routes">
-          {allowed.map(({ name, summary }) => (
+      <fieldset class="stack">
+        <legend>{jobFormWords.jobs}</legend>
+        {jobsHere().map((job) =>
+          routesOf(job).length > 0 ? (
             <Checkbox
-              key={name}
+              key={job}
               label={
-                <span class="mono" title={inLanguage([ROUTES_IN_CHINESE[name] ?? summary, summary])}>
-                  {name}
-                </span>
+                <>
+                  <b>{jobName(job)}</b> <span class="soft">{aboutJobWords[job]}</span>
+                </>
               }
-              value={ticked[name] ?? false}
-              onChange={(value) => setTicked((old) => ({ ...old, [name]: value }))}
+              value={ticked[job] ?? false}
+              onChange={(value) => setTicked((old) => ({ ...old, [job]: value }))}
             />
-          ))}
-        </div>
+          ) : (
+            <p key={job} class="soft">
+              <b>{jobName(job)}</b> {jobFormWords.lacksRole}
+            </p>
+          ),
+        )}
+        <p class="small soft">
+          {jobFormWords.others} <code>baolian token new</code>
+        </p>
       </fieldset>
       <WriteButton write={write}>{tokenWords.issue}</WriteButton>
       <WriteState write={write} />
@@ -151,8 +158,22 @@ function Holder({ token, members }: { token: Token; members?: Member[] }) {
   );
 }
 
+function Rights({ token, choices }: { token: Token; choices?: Choices }) {
+  const roles = choices?.members.find((one) => one.member === token.member)?.roles ?? [];
+  const { jobs, others } = jobsOfToken(token.routes, choices?.routes ?? [], roles);
+  return (
+    <>
+      <p>{listed(jobs.map(jobName))}</p>
+      {others.map((route) => (
+        <p class="mono">{route}</p>
+      ))}
+    </>
+  );
+}
+
 export function Systems() {
-  const members = useLoad(() => api.get('/v1/members'), []).data?.members;
+  const choices = useLoad(readChoices, []);
+  const members = choices.data?.members;
   const tokens = usePages(async (query) => {
     const page = await api.get('/v1/tokens', { query });
     return { rows: page.tokens, next: page.next };
@@ -184,7 +205,7 @@ export function Systems() {
           empty={tokenWords.none}
           columns={[
             { title: tokenWords.purpose, cell: (token) => <Holder token={token} members={members} /> },
-            { title: tokenWords.routes, cell: (token) => token.routes.map((route) => <p class="mono">{route}</p>) },
+            { title: jobFormWords.jobs, cell: (token) => !choices.loading && <Rights token={token} choices={choices.data} /> },
             { title: tokenWords.networks, cell: (token) => listed(token.networks) },
             { title: words.validTo, class: 'nowrap', cell: (token) => token.to },
             { title: tokenWords.lastUsed, cell: ({ last_used_ms: ms }) => (ms ? dayTime(ms) : tokenWords.never) },

@@ -1,8 +1,9 @@
 // An answer that is a list of accesses: a sentence, the chart, the table, the evidence.
 
 import { useMemo, useState } from 'preact/hooks';
-import { fits } from '../../core';
+import { download, fits, today } from '../../core';
 import { Empty, Head, Linked, Panel, SearchField } from '../../ui';
+import { accessesCsv } from './access_csv';
 import {
   type Access,
   type Basis,
@@ -17,7 +18,7 @@ import { AccessTable } from './accesses';
 import { Chart } from './chart';
 import { TakeEvidence } from './evidence';
 import type { Provable } from './evidence_files';
-import { type Gapped, Gaps } from './gaps';
+import { type Gapped, Gaps, gapTexts } from './gaps';
 import { type KeyChange, KeyChanges } from './key_changes';
 import { Beside, Card, Filtered, periodText, Recorded } from './parts';
 import { Readers } from './readers';
@@ -45,8 +46,10 @@ const searchedTexts = (row: Access) => [
   outcomeText(row),
 ];
 
-/** `about` names the subject, because the form above may have changed since. */
-export function AccessAnswer({ title, about, answer }: { title: string; about: string; answer: Answer }) {
+/** `about` names the subject, because the form above may have changed since. `says`: what the evidence covers. */
+type Props = { title: string; about: string; answer: Answer; says?: string };
+
+export function AccessAnswer({ title, about, answer, says }: Props) {
   const { accesses, bases } = answer;
   const [typed, setTyped] = useState('');
   const found = useMemo(
@@ -79,9 +82,25 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
     [answer, typed],
   );
   const provable = useMemo(() => ({ ...answer, lists: [...answer.lists, ...reportsOf(rows)] }), [answer, rows]);
+  const saveCsv = () => {
+    const notes = [
+      `${about} · ${periodText(answer)}`,
+      ...(typed ? [words.filtered(typed)] : []),
+      ...gapTexts(answer).map(words.notInList),
+    ];
+    download(`accesses-${today()}.csv`, accessesCsv(found, reported, notes), 'text/csv');
+  };
   const side = (
     <>
-      <TakeEvidence answer={provable} />
+      <TakeEvidence answer={provable} says={says} />
+      {found.length + reported.length > 0 && (
+        <Card title={words.asTable}>
+          <p class="soft">{words.aboutCsv}</p>
+          <button type="button" class="button" onClick={saveCsv}>
+            {words.saveCsv}
+          </button>
+        </Card>
+      )}
       <Recorded height={answer.recorded?.height} />
       <Card title={words.notProved}>
         <p class="soft">{words.outside}</p>

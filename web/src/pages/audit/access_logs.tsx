@@ -1,4 +1,4 @@
-// The systems that report accesses. A data officer sends, checks and ends those of the own institution.
+// The systems that report accesses. Clerks and compliance officers send and check the logs of the own institution.
 
 import { useState } from 'preact/hooks';
 import {
@@ -207,11 +207,13 @@ function IssuersField({ system, own, onChange }: { system: string; own: string[]
 /** `known` is empty for a new system. */
 function SystemDialog({
   known,
+  connected,
   issuers,
   onChange,
   onClose,
 }: {
   known: string;
+  connected: string[];
   issuers: string[];
   onChange: () => void;
   onClose: () => void;
@@ -248,19 +250,20 @@ function SystemDialog({
     <Dialog title={known || words.connect} onClose={onClose} wide>
       {!known && <TextField label={words.system} hint={words.systemHint} value={system} onChange={rename} />}
       <div class="row">
-        {isOfficer && <FileButton label={words.send} onFile={send} />}
+        <FileButton label={words.send} onFile={send} />
         {known && <FileButton label={words.check} onFile={check} />}
+        {(known || connected.includes(system)) && (
+          <WriteButton write={write} class="" onClick={() => post('report')}>
+            {words.reportNow}
+          </WriteButton>
+        )}
         {known && isOfficer && (
-          <>
-            <WriteButton write={write} class="" onClick={() => post('report')}>
-              {words.reportNow}
-            </WriteButton>
-            <button type="button" class="button" aria-expanded={isEnding} onClick={() => setEnding(!isEnding)}>
-              {words.end}
-            </button>
-          </>
+          <button type="button" class="button" aria-expanded={isEnding} onClick={() => setEnding(!isEnding)}>
+            {words.end}
+          </button>
         )}
       </div>
+      <p class="small soft">{words.foundAfterReport}</p>
       {isEnding && (
         <>
           <Notice tone="warn">{words.endNote}</Notice>
@@ -273,19 +276,21 @@ function SystemDialog({
       {done?.replacing && (
         <>
           <Notice tone="warn">{'outdated' in done ? words.oldNumbers : words.otherPatient}</Notice>
-          <WriteButton write={write} onClick={() => done.replacing && read(done.replacing())}>
-            {'outdated' in done ? words.takeOldNumbers : words.replace}
-          </WriteButton>
+          {isOfficer ? (
+            <WriteButton write={write} onClick={() => done.replacing && read(done.replacing())}>
+              {'outdated' in done ? words.takeOldNumbers : words.replace}
+            </WriteButton>
+          ) : (
+            <p>{words.clerkReplaces}</p>
+          )}
         </>
       )}
       {done?.lines?.[0] && !done.sent && (
         <>
           <Table rows={done.lines} rowKey={(row) => row.line} columns={columns} empty="" />
-          {isOfficer && (
-            <WriteButton write={write} onClick={() => done.sendLacking?.()}>
-              {words.sendLacking}
-            </WriteButton>
-          )}
+          <WriteButton write={write} onClick={() => done.sendLacking?.()}>
+            {words.sendLacking}
+          </WriteButton>
         </>
       )}
       {known && isOfficer && <IssuersField system={known} own={issuers} onChange={onChange} />}
@@ -318,7 +323,8 @@ export function AccessLogs() {
   const [opened, setOpened] = useState<string>();
   const { read, result } = useTask(list.reload);
   const sendList = (path: 'patients' | 'staff') => (file: File) => read(storing(path, file));
-  const issuers = list.data?.systems.find((one) => one.at_node && one.system === opened)?.at_node?.issuers ?? [];
+  const own = list.data?.systems.filter((one) => one.at_node) ?? [];
+  const issuers = own.find((one) => one.system === opened)?.at_node?.issuers ?? [];
   const name = ({ system, at_node }: System) =>
     at_node && hasRole('data_officer', 'compliance') ? (
       <button type="button" class="audit-link" onClick={() => setOpened(system)}>
@@ -340,14 +346,18 @@ export function AccessLogs() {
   return (
     <>
       <Head title={words.title} note={words.note}>
-        {hasRole('data_officer') && isKind('hospital', 'pharmacy') && (
+        {hasRole('data_officer', 'compliance') && isKind('hospital', 'pharmacy') && (
           <div class="row">
             <button type="button" class="button main" onClick={() => setOpened('')}>
               {words.connect}
             </button>
-            <FileButton label={words.patients} onFile={sendList('patients')} />
-            <FileButton label={words.logins} onFile={sendList('staff')} />
-            <FileButton label={words.visits} onFile={(file) => read(storingVisits(file))} />
+            {hasRole('data_officer') && (
+              <>
+                <FileButton label={words.patients} onFile={sendList('patients')} />
+                <FileButton label={words.logins} onFile={sendList('staff')} />
+                <FileButton label={words.visits} onFile={(file) => read(storingVisits(file))} />
+              </>
+            )}
           </div>
         )}
       </Head>
@@ -371,7 +381,13 @@ export function AccessLogs() {
         )}
       </Loaded>
       {opened !== undefined && (
-        <SystemDialog known={opened} issuers={issuers} onChange={list.reload} onClose={() => setOpened(undefined)} />
+        <SystemDialog
+          known={opened}
+          connected={own.map((one) => one.system)}
+          issuers={issuers}
+          onChange={list.reload}
+          onClose={() => setOpened(undefined)}
+        />
       )}
     </>
   );

@@ -1,7 +1,7 @@
 // The table of accesses, the newest first.
 
 import { useMemo, useState } from 'preact/hooks';
-import { link, shortDay, timeOfDay } from '../../core';
+import { config, link, shortDay, timeOfDay } from '../../core';
 import { type Column, Id, Linked, rolesText, Table } from '../../ui';
 import {
   type Access,
@@ -17,7 +17,7 @@ import {
 } from './access_words';
 import { ConsentDialog } from './consent_dialog';
 import { isAfterConsent, isRefused } from './findings';
-import { EmployeeLink, RecordLink, timeColumn } from './parts';
+import { EmployeeLink, isAuthority, RecordLink, timeColumn } from './parts';
 import { kindWords, type Reported, reportWords } from './report_words';
 
 export { accessSummary } from './findings';
@@ -83,6 +83,10 @@ const either =
   (enforced: Column<Access>['cell'], reported: Column<Reported>['cell'], erasure: Column<Erasure>['cell']) => (row: Row) =>
     'step' in row ? erasure(row) : 'system' in row ? reported(row) : enforced(row);
 
+/** The node refuses the list of a record that this institution neither keeps nor has a claim for. */
+const isOfOthers = ({ custodian, basis }: Access) =>
+  !isAuthority() && custodian !== undefined && custodian !== config.institution && basis !== 'claim';
+
 function columnsOf(basis: Column<Access>['cell'], forAuditor?: boolean): Column<Row>[] {
   const tone = (row: Access) =>
     isRefused(row) || row.basis === 'break_glass'
@@ -122,7 +126,8 @@ function columnsOf(basis: Column<Access>['cell'], forAuditor?: boolean): Column<
       cell: either(
         (row) => (
           <>
-            {record(row)}
+            {isOfOthers(row) ? <Id of={row.record} plain /> : record(row)}
+            {row.basis === 'break_glass' && <p class="small soft">{row.custodian_name}</p>}
             {row.corrected && <p class="small warn">{accessWords[row.corrected]}</p>}
           </>
         ),

@@ -17,7 +17,7 @@ type Topic = keyof typeof topicWords;
 export function Ask({ route: { query } }: PageProps) {
   // Kept here, so that the way back from a record or a claim does not record the question again.
   const question = usePersonQuestion();
-  const knowsPersons = isAuthority() || (isKind('hospital') && hasRole('data_officer'));
+  const knowsPersons = isAuthority() || (isKind('hospital') && hasRole('data_officer', 'compliance'));
   const topics: Topic[] = knowsPersons
     ? ['person', 'record', 'institution', 'claim', 'invoice', 'employee', 'acted']
     : ['institution', 'record', 'claim', 'employee', 'acted'];

@@ -1,7 +1,7 @@
 // The lists that the chain keeps about an institution.
 
 import { useState } from 'preact/hooks';
-import { api, config, dayTime, type GetAnswer, hasRole, useLoad, usePages, wordFor } from '../../core';
+import { api, config, dayTime, type GetAnswer, hasRole, useKept, useLoad, usePages, wordFor } from '../../core';
 import { common, Dialog, ErrorNote, Facts, Head, Height, Id, Loaded, Panel, Select, Table } from '../../ui';
 import { AccessAnswer } from './access_answer';
 import { chainWord } from './access_words';
@@ -133,7 +133,7 @@ function Steps({ asked }: { asked: Asked }) {
 
 export function AskInstitution({ tabs }: WithTabs) {
   const institutions = useInstitutions();
-  const [form, setForm] = useState({ id: '', kind: 'reads_by_institution' as Kind, days: ALL_DAYS });
+  const [form, setForm] = useKept('audit/institution', { id: '', kind: 'reads_by_institution' as Kind, days: ALL_DAYS });
   const [asked, setAsked] = useState<Asked>();
   const options = (institutions.data ?? [])
     .filter((one) => isAuthority() || one.institution === config.institution)

@@ -1,7 +1,7 @@
 // Whether an invoice was submitted twice.
 
 import { useState } from 'preact/hooks';
-import { type Client, normalized, type PostAnswer, type PostBody, useWrite } from '../../core';
+import { type Client, normalized, type PostAnswer, type PostBody, useKept, useWrite } from '../../core';
 import { Head, Linked, Panel, Select, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { accessWords } from './access_words';
 import { TakeEvidence } from './evidence';
@@ -85,7 +85,7 @@ function Reports({ number, answer }: { number: string; answer: Answer }) {
 export function AskInvoice({ tabs }: WithTabs) {
   const hospitals =
     useInstitutions().data?.filter((one) => one.kinds.includes('hospital') || one.kinds.includes('pharmacy')) ?? [];
-  const [form, setForm] = useState({ issuer: '', code: '', number: '', reason: '' });
+  const [form, setForm] = useKept('audit/invoice', { issuer: '', code: '', number: '', reason: '' });
   const [shown, setShown] = useState<{ number: string; answer: Answer }>();
   const write = useWrite();
   const bound = (name: keyof typeof form) => ({

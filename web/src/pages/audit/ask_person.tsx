@@ -1,7 +1,7 @@
 // Who accessed data about a person.
 
 import { useState } from 'preact/hooks';
-import { type Client, isKind, normalized, type PostBody, type Problem, useWrite } from '../../core';
+import { type Client, isKind, normalized, type PostBody, type Problem, useKept, useWrite } from '../../core';
 import {
   Head,
   hasWrongCheckDigit,
@@ -34,7 +34,7 @@ function askNode(client: Client, body: PostBody<'/v1/audit/person'>) {
 }
 
 export function usePersonQuestion() {
-  const [form, setForm] = useState({ number: '', reason: '', days: ALL_DAYS });
+  const [form, setForm] = useKept('audit/person', { number: '', reason: '', days: ALL_DAYS });
   const [shown, setShown] = useState<{ number: string; answer: PersonAnswer }>();
   const write = useWrite();
   const ask = () =>

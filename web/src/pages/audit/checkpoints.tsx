@@ -1,7 +1,7 @@
 // Saves a checkpoint, and tells later whether history is still the same.
 
 import { useState } from 'preact/hooks';
-import { api, config, dayTime, download, pause, readTextFile, today, useLoad, useWrite } from '../../core';
+import { api, config, dayTime, download, Problem, pause, today, useLoad, useWrite } from '../../core';
 import { FileButton, Head, Linked, Loaded, Notice, Panel, WriteState } from '../../ui';
 import type { Comparison } from '../../verify/checkpoint';
 import { fetchGenesis, loadVerifier } from './evidence_files';
@@ -17,8 +17,8 @@ async function standsWithQuorum() {
   return connected >= status.quorum && !status.snapshot_transfer && status.stable_height <= status.certified_height;
 }
 
-async function compareFile(file: File): Promise<Comparison> {
-  const [{ compare }, text, genesis] = await Promise.all([loadVerifier(), readTextFile(file, 256), fetchGenesis()]);
+async function compareText(text: string, genesis: Uint8Array): Promise<Comparison> {
+  const { compare } = await loadVerifier();
   // A node that was just started gets time to catch up.
   for (let tries = 1; ; tries += 1) {
     const result = await compare(text, genesis, (height) => api.get('/v1/audit/checkpoint', { query: { height } }));
@@ -26,6 +26,21 @@ async function compareFile(file: File): Promise<Comparison> {
     if (tries === CATCH_UP_TRIES) return (await standsWithQuorum()) ? { ...result, finding: 'cut_off' } : result;
     await pause(1000);
   }
+}
+
+/** An archive is the same only if all its files are. The newest of them then covers the most. */
+async function compareFile(file: File): Promise<Comparison> {
+  const [{ readGiven, TooLarge }, genesis] = await Promise.all([loadVerifier(), fetchGenesis()]);
+  const given = await readGiven(file).catch((error) =>
+    Promise.reject(new Problem(error instanceof TooLarge ? 'file_too_large' : 'file_unreadable', file.name)),
+  );
+  let newest: Comparison = { finding: 'no_checkpoint' };
+  for (const { text } of given) {
+    const result = await compareText(text, genesis);
+    if (result.finding !== 'same') return result;
+    if ((result.saved?.height ?? 0) >= (newest.saved?.height ?? 0)) newest = result;
+  }
+  return newest;
 }
 
 function Result({ finding, saved, newest }: Comparison) {

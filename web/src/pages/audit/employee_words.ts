@@ -22,8 +22,8 @@ export const employeeWords = defineWords({
   ],
   staffLog: ['工作人员日志（本机构自述，不在证据中）', 'Staff log (only stated, not in the evidence)'],
   provesLists: [
-    '证据是该机构的完整清单，也含其他人员的调阅：只有完整的清单才能证明没有遗漏。',
-    "The evidence has the employer's whole lists, with the colleagues' accesses. Only a whole list proves that none is missing.",
+    '证据不限于此人：它是其所在机构此期间的完整清单，也含其他人员的调阅。只有完整的清单才能证明没有遗漏。',
+    "The evidence is not only about this employee. It has the employer's whole lists of the period, with the colleagues' accesses, because only a whole list proves that none is missing.",
   ],
   provesActs: [
     '证据证明每项操作及其时间和签名方，不证明没有其他操作。',

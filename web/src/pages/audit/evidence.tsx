@@ -60,7 +60,7 @@ export function TakeEvidence({ answer, says = words.provesList, open }: Props) {
   if (corrected > 0 && !answer.signed) lacks.push(words.lacksCorrections(corrected));
   const getFiles = () => fetchEvidence(answer, reveals, reveals ? open : undefined);
   const save = async () => {
-    const notes = [...gapTexts(answer), ...lacks].map(words.notInEvidence);
+    const notes = [says, ...[...gapTexts(answer), ...lacks].map(words.notInEvidence)];
     download(
       `evidence-${today()}-${timeOfDay(now()).replaceAll(':', '')}.zip`,
       await archiveOf(await getFiles(), notes),

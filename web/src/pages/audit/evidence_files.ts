@@ -64,7 +64,7 @@ export async function fetchEvidence(answer: Provable, namesPerson: boolean, wrap
   return files;
 }
 
-/** The genesis file is left out on purpose: the recipient must not take it from the sender. `notes` tell what the files lack. */
+/** The genesis file is left out on purpose: the recipient must not take it from the sender. `notes`: what the files cover and lack. */
 export async function archiveOf(files: Files, notes: string[]) {
   const [{ zipSync }, page] = await Promise.all([loadVerifier(), sender()({ method: 'GET', target: '/verify' })]);
   const readme = [INSTRUCTIONS, ...notes].join('\n').replaceAll('\n', '\r\n');

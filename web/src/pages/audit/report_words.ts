@@ -38,9 +38,11 @@ export const reportWords = defineWords({
     "That reported accesses are true, complete, and this person's.",
   ],
   showListed: (n: number) => [`同时显示出现在检索结果中的 ${n} 次`, `Also show ${plural(n, 'result')} of searches`],
-  standing: (name: string, from: string, until: string, missing: number) => [
-    `${name}：已上报 ${from} 至 ${until} 的日志，${missing ? `至少缺失 ${missing} 条` : '是否有缺失不详'}。`,
-    `${name}: log from ${from} until ${until}, ${missing ? `at least ${plural(missing, 'line')} missing` : 'not known whether lines are missing'}.`,
+  period: (from: string, until: string) => [`已上报 ${from} 至 ${until} 的日志`, `log from ${from} until ${until}`],
+  noPeriod: ['尚无完整上报的时段', 'no period is completely reported yet'],
+  standing: (name: string, period: string, missing: number) => [
+    `${name}：${period}，${missing ? `至少缺失 ${missing} 条` : '是否有缺失不详'}。`,
+    `${name}: ${period}, ${missing ? `at least ${plural(missing, 'line')} missing` : 'not known whether lines are missing'}.`,
   ],
   notYet: (count: number, until: string) => [
     `不含尚未上报的调阅。另有 ${count} 个系统上报日志，其中进度最慢的上报至 ${until}。`,
@@ -110,6 +112,11 @@ export const reportWords = defineWords({
     `已上链的 ${n} 次调阅仍保留在原人员名下。`,
     ` Accesses that stay in the wrong person's list: ${n}.`,
   ],
+  foundAfterReport: [
+    '日志上报到链上后，才能在“审计查询”中按个人查到。',
+    'Audit search finds the accesses to a person once they are reported to the chain.',
+  ],
+  clerkReplaces: ['如原患者有误，请由经办人更正。', 'If the first patient was wrong, ask a clerk to replace the lines.'],
   reportNow: ['立即上报', 'Report now'],
   reported: ['已上报到链上。', 'The report is on the chain.'],
   check: ['核对导出文件', 'Check an export'],

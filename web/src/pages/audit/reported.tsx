@@ -10,7 +10,11 @@ export type WithReported = { reported?: Reported[]; systems?: System[] };
 export const isListed = (row: Reported) => row.kind === 'listed';
 export const countOf = (rows: Reported[]) => rows.reduce((sum, row) => sum + row.count, 0);
 export const completeFrom = ({ complete_from_ms: ms }: System) => (ms ? day(ms) : '–');
-export const completeUntil = ({ complete_until_ms: ms }: System) => (ms ? dayTime(ms) : '–');
+/** A log is complete until its first line that waits for a report. That can be before the first reported day. */
+const hasPeriod = (one: System) => one.complete_until_ms > one.complete_from_ms;
+export const completeUntil = (one: System) => (hasPeriod(one) ? dayTime(one.complete_until_ms) : '–');
+export const logPeriod = (one: System) =>
+  hasPeriod(one) ? reportWords.period(completeFrom(one), completeUntil(one)) : reportWords.noPeriod;
 
 /** The operations with these rows, for evidence files. */
 export const reportsOf = (rows: Reported[]) => [
@@ -33,10 +37,12 @@ export function useReported({ reported, systems = [] }: WithReported) {
       <p>{reportWords.stated}</p>
       {named.map((one) => (
         <p key={one.institution + one.system}>
-          {reportWords.standing(`${one.institution_name} ${one.system}`, completeFrom(one), completeUntil(one), one.missing)}
+          {reportWords.standing(`${one.institution_name} ${one.system}`, logPeriod(one), one.missing)}
         </p>
       ))}
-      {earliest && <p>{reportWords.notYet(others.length, completeUntil(earliest))}</p>}
+      {earliest && (
+        <p>{reportWords.notYet(others.length, earliest.complete_until_ms ? dayTime(earliest.complete_until_ms) : '–')}</p>
+      )}
     </div>
   );
   return { rows, note };

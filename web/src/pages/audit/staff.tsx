@@ -1,7 +1,7 @@
 // What the own staff did in the name of persons. It has persons' numbers, so each look is recorded.
 
 import { useState } from 'preact/hooks';
-import { api, fits, useLoad, wordFor } from '../../core';
+import { api, fits, useKept, useLoad, wordFor } from '../../core';
 import { Checkbox, common, Head, Id, Loaded, Panel, SearchField, Select, Table, TextField } from '../../ui';
 import { chainWord, gapWords } from './access_words';
 import { employeeWords } from './employee_words';
@@ -110,7 +110,12 @@ function Entries({ answer }: { answer: Answer }) {
 }
 
 export function StaffLog() {
-  const [form, setForm] = useState<Asked>({ days: usualDays().thisMonth, employee: '', action: '', refused: false });
+  const [form, setForm] = useKept<Asked>('audit/staff', {
+    days: usualDays().thisMonth,
+    employee: '',
+    action: '',
+    refused: false,
+  });
   const actions: [string, string][] = [['', common.all], ...Object.entries(actionWords)];
   const [asked, setAsked] = useState<Asked>();
   const load = useLoad(asked ? () => askNode(asked) : null, [asked]);

@@ -46,7 +46,7 @@ export const WhoAsked = ({ rows }: { rows?: Asked[] }) =>
           { title: words.what, cell: (row) => wordFor(topicWords, row.topic) },
         ]}
       />
-      <p class="soft small">{words.otherRequests}</p>
+      <p class="soft small padded">{words.otherRequests}</p>
     </Panel>
   ) : (
     <p class="soft">{words.onlyAtBureau}</p>

@@ -99,6 +99,10 @@ export const words = defineWords({
     '以下两类被拒的请求只记在各机构的工作人员日志中：领取通知书；填错就诊登记的调阅。',
     "Two kinds of refusal appear only in staff logs: of a letter, and of a read under another patient's visit.",
   ],
+  asTable: ['导出表格', 'For a spreadsheet'],
+  aboutCsv: ['仅含本页列出的调阅，不能作为证据。', 'It has only the accesses that this page lists. It is no evidence.'],
+  saveCsv: ['保存为 CSV', 'Save as CSV'],
+  notInList: (what: string) => [`未列入：${what}`, `Not included: ${what}`],
   takeEvidence: ['导出证据', 'Take evidence'],
   provesList: [
     '可证明此期间的链上记录无遗漏、无增改。任何人均可离线验证，不依赖出具方或任何节点。',

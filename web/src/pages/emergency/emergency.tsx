@@ -16,8 +16,9 @@ import {
   WriteButton,
   WriteState,
 } from '../../ui';
+import { chainWord } from '../audit/access_words';
 import { type Treated, Treatment } from './treatment';
-import { kindWords, words } from './words';
+import { kindWords, recordWords, words } from './words';
 
 type Stated = { person: { value: string }; emergency: string };
 type Found = PostAnswer<'/v1/records/find'>;
@@ -69,7 +70,8 @@ function Opener({ row, stated }: { row: Listed; stated: Stated }) {
       setSaved(file !== undefined);
       if (file !== undefined) downloadRecord(`${stated.person.value.slice(-4)}-${row.day}-${row.record.slice(0, 8)}`, file);
       // No error is thrown, so that the next attempt gets a new request id.
-      else if (!answer.treatment) setRefusal(answer.outcome === 'denied' ? `(${answer.code})` : '');
+      else if (!answer.treatment)
+        setRefusal(answer.outcome === 'denied' ? recordWords.refused(chainWord('reason', answer.code)) : '');
     });
   return (
     <>

@@ -31,6 +31,6 @@ export const emergencyPages: Page[] = [
     component: EmergencyCounts,
     group: 'checks',
     roles: AUDIT_ROLES,
-    kinds: ['medical_insurance', 'regulator'],
+    kinds: ['hospital', 'medical_insurance', 'regulator'],
   },
 ];

@@ -1,6 +1,6 @@
 // A bill as a doctor needs it: diagnoses and items, without amounts.
 
-import { dayRange, type PostAnswer } from '../../core';
+import { api, dayRange, type PostAnswer, useLoad } from '../../core';
 import { Notice, Table } from '../../ui';
 import { Dotted } from '../desk/bill';
 import { words } from './words';
@@ -9,11 +9,20 @@ export type Treated = NonNullable<PostAnswer<'/v1/records/{id}/read'>['treatment
 
 const numbered = <T,>(rows: T[]) => rows.map((row, index) => ({ ...row, index }));
 
+/** A bill has only codes. The network's code map names them, but an approximate counterpart would name another disease. */
+async function nameOf({ code, system }: Treated['diagnoses'][number]) {
+  const { maps } = await api.post('/v1/code-maps/lookup', { body: { code, system } });
+  const entry = maps.find((map) => map.has_code && map.source_system === system)?.entries[0];
+  return entry?.relation === 'exact' ? entry.targets[0]?.name : undefined;
+}
+
 export function Treatment({ of, person }: { of: Treated; person: string }) {
+  const names = useLoad(() => Promise.all(of.diagnoses.map(nameOf)), [of]);
   const days = of.admitted === of.discharged ? of.admitted : dayRange(of.admitted, of.discharged);
   return (
     <div class="stack">
       <Dotted class="soft" of={[person, days, of.department]} />
+      <p class="small soft">{words.withoutName}</p>
       {of.lacks_diagnoses && <Notice tone="warn">{words.lacksDiagnoses}</Notice>}
       <Table
         rows={numbered(of.diagnoses)}
@@ -24,12 +33,15 @@ export function Treatment({ of, person }: { of: Treated; person: string }) {
             title: words.diagnosis,
             cell: (row) => (
               <>
-                <b>{[row.code, ...row.other_codes].join(' / ')}</b>{' '}
+                <b title={row.system}>{[row.code, ...row.other_codes].join(' / ')}</b>{' '}
                 {row.role === 'principal' && <span class="chip">{words.principal}</span>}
               </>
             ),
           },
-          { title: words.system, class: 'soft small', cell: (row) => row.system },
+          {
+            title: words.diagnosisName,
+            cell: (row) => !names.loading && (names.data?.[row.index] || <span class="soft">{words.noName}</span>),
+          },
         ]}
       />
       <Table

@@ -1,4 +1,4 @@
-import { defineWords } from '../../core';
+import { count, defineWords, plural } from '../../core';
 
 export const words = defineWords({
   title: ['紧急调阅', 'Emergency'],
@@ -59,9 +59,14 @@ export const words = defineWords({
     `资料未能打开。请重试，或电话联系${name}。`,
     `The record did not open. Try again, or telephone ${name}.`,
   ],
-  diagnosis: ['诊断编码', 'Diagnosis'],
+  diagnosis: ['诊断', 'Diagnosis'],
   principal: ['主要诊断', 'principal'],
-  system: ['编码体系', 'Code system'],
+  diagnosisName: ['诊断名称', 'Name'],
+  noName: ['见账单原始单据', 'see the source of the bill'],
+  withoutName: [
+    '账单不含患者姓名，系统已核对其证件号码。姓名见账单原始单据。',
+    "A bill has no patient's name. The node has checked its ID number, and the source of the bill has the name.",
+  ],
   noDiagnoses: ['账单未载明诊断编码。', 'The bill has no coded diagnosis.'],
   lacksDiagnoses: [
     '原始单据中另有未编码的诊断，请下载查看。',
@@ -83,7 +88,15 @@ export const words = defineWords({
   doctor: ['医生（成员编号）', 'Doctor (member id)'],
   accesses: ['调阅次数', 'Accesses'],
   records: ['资料份数', 'Records'],
-  inAll: (n: number) => [`共 ${n} 次`, `${n} in all`],
+  list: ['查看明细', 'List'],
+  listAll: (n: number) => [`查看全部 ${count(n)} 次`, `List all ${count(n)}`],
+  listIsRecorded: ['查看明细会登记为对相关医生的查询。', 'A list is recorded as a question about each of its doctors.'],
+  listed: (n: number) => [`${count(n)} 次紧急调阅。`, `${plural(n, 'emergency access', 'emergency accesses')}.`],
+  backToCounts: ['返回统计', 'Back to the counts'],
+  provesAll: [
+    '证据不限于紧急调阅：它是该医院此期间全部调阅的完整清单。只有完整的清单才能证明没有遗漏。',
+    "The evidence is not only about emergencies. It has all of the hospital's accesses in the period, because only a whole list proves that none is missing.",
+  ],
 });
 
 export const kindWords = defineWords({

@@ -1,4 +1,4 @@
-// #/chain, #/chain/HEIGHT, #/chain/HEIGHT/LEAF and #/chain?find=HASH.
+// #/chain, #/chain/HEIGHT, #/chain/HEIGHT/LEAF and #/chain?find=ID.
 
 import { useState } from 'preact/hooks';
 import {
@@ -22,18 +22,22 @@ import { words } from './words';
 
 const timeText = (ms: number | null) => (ms === null ? '' : `${day(ms)} ${timeOfDay(ms)}`);
 const numberOf = (text?: string | null) => (text ? Number(text) : undefined);
+/** Evidence writes times exactly, as 2027-03-05T10:05:31.120+08:00. */
+const withPlainTimes = (text: string) => text.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d)\.\d{3}[+-]\d\d:\d\d/g, '$1 $2');
+
+// A person's number fits neither form, so it stays out of the address.
+const isNumber = (text: string) => /^\d{1,10}$/.test(text);
+const isId = (text: string) => /^([0-9a-f]{8}|[0-9a-f]{32}|[0-9a-f]{64})$/.test(text);
+const ID_KINDS = 'claim,policy,consent,record,encounter,product,catalog,institution';
 
 function Search() {
   const [text, setText] = useState('');
   const [isBad, setBad] = useState(false);
   const search = () => {
     const find = text.normalize('NFKC').replace(/[\s,]/g, '').toLowerCase();
-    // A person's number fits neither form, so it stays out of the address.
-    const isHeight = /^\d{1,10}$/.test(find);
-    const isHash = /^[0-9a-f]{64}$/.test(find);
-    setBad(!isHeight && !isHash);
-    if (isHeight) go(`chain/${find}`);
-    if (isHash) go('chain', { find });
+    setBad(!isNumber(find) && !isId(find));
+    if (isId(find)) go('chain', { find });
+    else if (isNumber(find)) go(`chain/${find}`);
   };
   return (
     <Panel padded>
@@ -141,7 +145,9 @@ function Operation({ height, leaf }: { height: number; leaf: number }) {
           <Panel title={title[shown]} padded>
             <Facts
               rows={[
-                ...summary.map(({ name, value }) => [name[shown], <Linked text={value[shown]} ids={ids} />] as const),
+                ...summary.map(
+                  ({ name, value }) => [name[shown], <Linked text={withPlainTimes(value[shown])} ids={ids} />] as const,
+                ),
                 [words.sender, sender],
                 [words.block, <Height of={height} />],
                 [words.transaction, <Id of={transaction} />],
@@ -151,7 +157,7 @@ function Operation({ height, leaf }: { height: number; leaf: number }) {
               <summary>{words.facts}</summary>
               {facts.map((fact) => (
                 <p class="small">
-                  <Linked text={fact[shown]} ids={ids} />
+                  <Linked text={withPlainTimes(fact[shown])} ids={ids} />
                 </p>
               ))}
             </details>
@@ -190,12 +196,43 @@ function Found({ text, from }: { text: string; from?: number }) {
   );
 }
 
-function Content({ route }: PageProps) {
-  const [height, leaf] = route.parts.map(Number);
-  const text = route.query.get('find');
-  const from = numberOf(route.query.get('from'));
-  if (height === undefined) return text ? <Found text={text} from={from} /> : <Blocks />;
-  return leaf === undefined ? <Block height={height} from={from} /> : <Operation height={height} leaf={leaf} />;
+/** Pages print the first 8 digits of an id. Where no id begins so, they may be a height. */
+function Completed({ digits, from }: { digits: string; from?: number }) {
+  const load = useLoad(() => api.get('/v1/ids', { query: { kinds: ID_KINDS, digits } }), [digits]);
+  return (
+    <Loaded of={load}>
+      {({ ids: [id, ...others] }) => {
+        if (!id)
+          return (
+            <Notice tone="warn">
+              {words.noSuchId(digits)} {isNumber(digits) && <Height of={Number(digits)}>{words.blockAt(Number(digits))}</Height>}
+            </Notice>
+          );
+        if (others.length === 0) return <Found text={id} from={from} />;
+        return (
+          <Panel title={words.severalIds} padded>
+            {[id, ...others].map((one) => (
+              <Id key={one} of={one}>
+                {one}
+              </Id>
+            ))}
+          </Panel>
+        );
+      }}
+    </Loaded>
+  );
+}
+
+function Content({ route: { parts, query } }: PageProps) {
+  const text = query.get('find')?.toLowerCase();
+  const isValid = parts.length <= 2 && [...parts, query.get('from') ?? '0'].every(isNumber) && (!text || isId(text));
+  if (!isValid) return <Notice tone="bad">{words.badAddress}</Notice>;
+  const [height, leaf] = parts.map(Number);
+  const from = numberOf(query.get('from'));
+  if (height !== undefined)
+    return leaf === undefined ? <Block height={height} from={from} /> : <Operation height={height} leaf={leaf} />;
+  if (!text) return <Blocks />;
+  return text.length === 8 ? <Completed digits={text} from={from} /> : <Found text={text} from={from} />;
 }
 
 export const Explorer = ({ route }: PageProps) => (

@@ -4,7 +4,16 @@ export const words = defineWords({
   title: ['区块浏览器', 'Chain explorer'],
   searchFor: ['区块高度、哈希或编号', 'Height, hash or id'],
   search: ['查询', 'Search'],
-  badSearch: ['请输入区块高度，或完整的 64 位哈希、编号。', 'Enter a height, or all 64 digits of a hash or id.'],
+  badSearch: [
+    '请输入区块高度、编号的前 8 位，或完整的 64 位哈希、编号。',
+    'Enter a height, the first 8 digits of an id, or all 64 digits of a hash or id.',
+  ],
+  badAddress: ['此网址不是有效的区块高度或编号，请在上方重新查询。', 'This address names no height or id. Search for it above.'],
+  noSuchId: (digits: string) => [
+    `未找到以 ${digits} 开头且您有权查看的编号。查询区块、交易或成员，须输入完整的哈希或编号。`,
+    `No id that you may see begins with ${digits}. A block, a transaction or a member needs all its digits.`,
+  ],
+  severalIds: ['多个编号以此开头，请选择', 'Several ids begin so. Choose one'],
   newest: ['最新区块', 'Newest blocks'],
   refresh: ['刷新', 'Refresh'],
   block: ['区块', 'Block'],

@@ -6,19 +6,23 @@ import {
   badInput,
   day,
   dayTime,
+  forget,
   type GetAnswer,
   inLanguage,
   link,
+  listed,
   money,
   refreshCounts,
   shortId,
   timeOfDay,
+  useKept,
   useLoad,
   useWrite,
   wordFor,
 } from '../../core';
 import { Dialog, Facts, Loaded, Notice, storedReason, Table, Tabs, TextArea, WriteButton, WriteState } from '../../ui';
-import { actWords, barWords, stateWords, words } from './words';
+import { OpenedRecords } from './opened_records';
+import { actWords, barWords, isUnnamed, staffName, stateWords, words } from './words';
 
 type Flag = GetAnswer<'/v1/risk/flags/{id}'>;
 export type Result = 'confirmed' | 'unfounded';
@@ -47,12 +51,13 @@ export function CloseButtons({ flag, choose }: { flag: string; choose: (chosen: 
 function Closing({ flag, first, onClosed }: { flag: Flag; first?: Result; onClosed: () => void }) {
   const write = useWrite();
   const [result, setResult] = useState<Result | ''>(first ?? '');
-  const [reason, setReason] = useState('');
+  const [reason, setReason] = useKept(`flag/${flag.flag}/reason`, '');
   const close = (chosen: Result) =>
     write.run(async (client) => {
       if (!reason.trim()) throw badInput(words.reasonMissing);
       const body = { result: chosen, reason: reason.trim(), count: flag.count };
       await client.post('/v1/risk/flags/{id}/close', { path: { id: flag.flag }, body });
+      forget(`flag/${flag.flag}/`);
       refreshCounts();
       onClosed();
     });
@@ -99,7 +104,7 @@ function Accesses({ rows }: { rows: NonNullable<Flag['accesses']> }) {
 const claimLink = (id?: string) => id && <a href={link(`todo/${id}`)}>{shortId(id)}</a>;
 
 function Finding({ flag }: { flag: Flag }) {
-  const records = flag.records?.map((record) => <a href={link('audit', { record })}>{shortId(record)} </a>);
+  const isEmergency = flag.topic === 'emergency';
   return (
     <>
       <p class="strong">
@@ -107,20 +112,26 @@ function Finding({ flag }: { flag: Flag }) {
       </p>
       <Facts
         rows={[
-          [words.about, flag.hospital_name ?? flag.member_name],
+          [words.about, flag.hospital_name ?? staffName(flag.member_name, flag.member)],
           [words.claim, claimLink(flag.claim)],
           [words.otherClaim, claimLink(flag.other_claim)],
           [words.atRisk, flag.at_risk_fen !== undefined && money(flag.at_risk_fen)],
           [words.saved, flag.saved_fen && money(flag.saved_fen)],
           [words.statedReason, flag.emergency_reason],
-          [words.records, records?.length && records],
-          [words.rule, flag.topic !== 'emergency' && `${flag.rule} · ${words.version(flag.rules_version)}`],
+          [words.person, isEmergency && flag.accesses?.[0]?.person],
+          [words.began, isEmergency && flag.from_ms && dayTime(flag.from_ms)],
+          [words.records, listed(flag.records?.map(shortId) ?? [])],
+          [words.rule, !isEmergency && `${flag.rule} · ${words.version(flag.rules_version)}`],
           [words.due, !flag.closed_ms && dayTime(flag.due_ms)],
-          [stateWords[flag.state], flag.closed_ms && `${dayTime(flag.closed_ms)} · ${flag.closed_by_name ?? words.program}`],
+          [
+            stateWords[flag.state],
+            flag.closed_ms && `${dayTime(flag.closed_ms)} · ${staffName(flag.closed_by_name, flag.closed_by)}`,
+          ],
           [words.reason, storedReason(flag.closing_reason)],
         ]}
       />
-      {flag.accesses?.[0] && <Accesses rows={flag.accesses} />}
+      {isUnnamed(flag.member_name, flag.member) && <p class="small soft">{words.whoNames}</p>}
+      {isEmergency ? <OpenedRecords flag={flag} /> : flag.accesses?.[0] && <Accesses rows={flag.accesses} />}
     </>
   );
 }

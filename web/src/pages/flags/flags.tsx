@@ -11,6 +11,7 @@ import {
   isKind,
   link,
   refreshCounts,
+  useInAddress,
   usePages,
   useReloadOn,
   useWrite,
@@ -19,7 +20,7 @@ import { type Column, Head, Id, Panel, Table, Tabs, WriteButton, WriteState } fr
 import { ActChip, type Chosen, CloseButtons, FlagDialog, type Result } from './flag_dialog';
 import { Report } from './report';
 import { Rules, type RulesInForce } from './rules';
-import { stateWords, words } from './words';
+import { staffName, stateWords, words } from './words';
 
 type Row = GetAnswer<'/v1/risk/flags'>['flags'][number];
 type Shown = 'waiting' | Result;
@@ -33,7 +34,8 @@ function About({ row }: { row: Row }) {
     );
   return (
     <>
-      {row.member_name} <span class="soft">· {row.topic === 'staff' ? `${row.day} · ${row.rule}` : row.day}</span>
+      {staffName(row.member_name, row.member)}{' '}
+      <span class="soft">· {row.topic === 'staff' ? `${row.day} · ${row.rule}` : row.day}</span>
     </>
   );
 }
@@ -41,7 +43,9 @@ function About({ row }: { row: Row }) {
 function stateOf(row: Row) {
   if (row.overdue) return <b class="bad">{words.overdue(day(row.due_ms))}</b>;
   if (row.state === 'open') return words.dueOn(day(row.due_ms));
-  return row.awaits_correction ? words.awaitsCorrection : `${stateWords[row.state]} · ${row.closed_by_name ?? words.program}`;
+  return row.awaits_correction
+    ? words.awaitsCorrection
+    : `${stateWords[row.state]} · ${staffName(row.closed_by_name, row.closed_by)}`;
 }
 
 function Actions({ row, choose }: { row: Row; choose: (chosen: Chosen) => void }) {
@@ -60,7 +64,7 @@ function Actions({ row, choose }: { row: Row; choose: (chosen: Chosen) => void }
 }
 
 export function Flags() {
-  const [state, setState] = useState<Shown>('waiting');
+  const [state, setState] = useInAddress<Shown>('state', 'waiting', ['waiting', 'confirmed', 'unfounded']);
   const [rules, setRules] = useState<RulesInForce>();
   const [chosen, setChosen] = useState<Chosen>();
   const [round, setRound] = useState(0);

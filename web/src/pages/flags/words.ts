@@ -1,4 +1,4 @@
-import { defineWords, plural } from '../../core';
+import { defineWords, plural, shortId } from '../../core';
 
 export const stateWords = defineWords({
   open: ['待核查', 'Open'],
@@ -50,6 +50,10 @@ export const words = defineWords({
   statedReason: ['医生填写的理由', "The doctor's reason"],
   records: ['调阅的病历', 'Opened records'],
   accesses: (n: number) => [`操作明细（${n} 条）`, `What this member did (${plural(n, 'entry', 'entries')})`],
+  began: ['开始时间', 'Began'],
+  onlySearched: ['该医生只查找了资料，未调阅。', 'The doctor searched, and opened no record.'],
+  unnamed: (id: string) => [`未登记姓名的成员（${id}）`, `Member without a name (${id})`],
+  whoNames: ['安全管理员可在“成员”页面补录姓名。', 'A security administrator enters names on the page Members.'],
   onlyFirst: ['仅列出前 1,000 条。', 'The list has only the first 1,000.'],
   time: ['时间', 'Time'],
   person: ['证件号码', 'Person'],
@@ -118,3 +122,10 @@ export const words = defineWords({
   ran: (n: number) => [`检查完毕，新增疑点 ${n} 个。`, `The check found ${plural(n, 'new flag')}.`],
   noVisits: ['尚未导入就诊记录，相关规则未运行。', 'The node has no visits, so the rules that need them did not run.'],
 });
+
+/** The node gives the first digits of the id for a member whose name nobody has entered. */
+export const isUnnamed = (name?: string, member?: string | null) => Boolean(member) && name === shortId(member ?? '');
+
+/** Without a name, the program acted. */
+export const staffName = (name?: string, member?: string | null) =>
+  name && isUnnamed(name, member) ? words.unnamed(name) : name || words.program;
