@@ -67,7 +67,7 @@ Original read_original(const ledger::StateReader& state, const node::LocalStore&
              id_cast<Hash>(holder.grant)};
   if (const auto decision = contracts::find_decision(state, id, 1)) {
     out.decision = decision->decision;
-    out.kept = encode(*node::find_posted(local, state, id, 1));
+    out.kept = node::find_posted(local, state, id, 1)->stored();
     out.ids.push_back(id_cast<Hash>(out.decision));
   }
   ledger::for_each_row(state, {}, [&](ledger::KeyValue row) {
@@ -105,7 +105,7 @@ void add_local(const Original& original, std::uint64_t number, node::PaymentOrde
     std::ofstream(data + "/vault/records/" + record + ending);
   }
   if (original.claim.phase == contracts::ClaimPhase::in_review) return;
-  const auto kept = *decode<node::KeptDecision>(with_new_ids(original.kept, original, number));
+  const auto kept = *node::KeptDecision::from_stored(with_new_ids(original.kept, original, number));
   const Hash content = crypto::sha256(kept.file.content);
   changes.put(node::kDecisions, content, kept);
   changes.put(node::kDecisionsByCommitment, {copy_of(original.decision, number), content}, {});
