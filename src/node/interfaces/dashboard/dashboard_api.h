@@ -1,4 +1,4 @@
-/// The dashboard's request (docs/spec/dashboard.md).
+/// The dashboard's request (docs/guides/dashboard.md).
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-/// The file with which a member signs in to the console (docs/spec/console.md). It names chain,
+/// The file with which a member signs in to the console (docs/start.md). It names chain,
 /// institution and node, and contains an encrypted keystore.
 #pragma once
 
