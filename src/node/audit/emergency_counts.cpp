@@ -43,8 +43,7 @@ Result<v1::CountEmergencies::Out> count_emergencies(const ApiCall& call,
   const bool sees_all = is_authority(services);
   if (!sees_all && !api::is_own_kind(services, ledger::InstitutionKind::hospital)) {
     return fail(Errc::not_authorized,
-                "only a bureau or a regulator compares the hospitals. A hospital finds its own "
-                "emergency accesses here");
+                "only a bureau, a regulator or the hospital itself lists emergency accesses");
   }
   const std::int16_t zone = services.genesis.utc_offset_minutes;
   auto month = static_cast<std::uint16_t>(

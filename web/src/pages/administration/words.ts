@@ -215,8 +215,6 @@ export const tokenWords = defineWords({
     '只接受来自这些地址的调用，例如 10.2.0.0/16, 10.3.0.7',
     'Only calls from these are accepted, for example 10.2.0.0/16, 10.3.0.7',
   ],
-  routes: ['允许的接口', 'Allowed requests'],
-  noRoutes: ['请至少勾选一个接口。', 'Select at least one request.'],
   issue: ['签发令牌', 'Issue the token'],
   shownOnce: [
     '令牌只显示这一次。请像密码一样妥善交给系统负责人。',
