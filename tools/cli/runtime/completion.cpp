@@ -68,6 +68,7 @@ std::string choices_of_option(const CLI::Option& option) {
 }
 
 /// A case for the command, for each of its options with few values, and for the commands below.
+// NOLINTNEXTLINE(misc-no-recursion): as deep as the tree of commands
 std::string completion_cases(const CLI::App& command, const std::string& path) {
   std::string inner;
   std::string flags;

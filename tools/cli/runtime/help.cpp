@@ -176,6 +176,7 @@ std::string unknown_word_text(const CLI::App& command, const std::string& word, 
 }
 
 /// A line for each command whose name or summaries have all words.
+// NOLINTNEXTLINE(misc-no-recursion): as deep as the tree of commands
 std::string commands_about(const CLI::App& group, const Words& words, bool in_chinese) {
   std::string out;
   for (const CLI::App* command : group.get_subcommands({})) {
