@@ -60,15 +60,15 @@ class MetricPage {
   std::string text_;
 };
 
-int flag(bool value) { return value ? 1 : 0; }
+int one_if(bool value) { return value ? 1 : 0; }
 double seconds(std::int64_t ms) { return static_cast<double>(ms) / 1'000; }
 
 void write_chain(const MetricFigures& figures, MetricPage& page) {
   const NodeFacts& facts = figures.facts;
   page.gauge("baolian_ready", "1 if a claim can be filed at this node now.",
-             flag(judge(facts).is_ready));
+             one_if(judge(facts).is_ready));
   page.gauge("baolian_stopped", "1 if the node has stopped voting for good; see its log.",
-             flag(facts.is_stopped));
+             one_if(facts.is_stopped));
   page.gauge("baolian_height_executed", "Newest executed block.", facts.executed.value);
   page.gauge("baolian_height_certified", "Newest certified block.", facts.certified.value);
   page.gauge("baolian_height_network", "Newest block that the network has, as far as known here.",
@@ -83,14 +83,14 @@ void write_chain(const MetricFigures& figures, MetricPage& page) {
   page.gauge("baolian_reserve", "How many more validators may fail before writes wait.",
              reserve(facts));
   page.gauge("baolian_quorum_reachable", "1 if enough validators vote for a block.",
-             flag(has_quorum(facts)));
+             one_if(has_quorum(facts)));
   page.gauge("baolian_leader_known", "1 if the validators have a leader, as far as known here.",
-             flag(knows_leader(facts)));
+             one_if(knows_leader(facts)));
   page.gauge("baolian_validator", "1 if this node is a validator, 0 if it is an observer.",
-             flag(facts.is_validator));
+             one_if(facts.is_validator));
   page.gauge("baolian_voting", "1 if the votes of this node count now; always 0 at observers.",
-             flag(facts.is_active && no_vote_because(facts).empty()));
-  page.gauge("baolian_leader", "1 if this node leads.", flag(facts.is_leader));
+             one_if(facts.is_active && no_vote_because(facts).empty()));
+  page.gauge("baolian_leader", "1 if this node leads.", one_if(facts.is_leader));
   page.gauge("baolian_view", "Number of the view; Raft: of the term.", facts.view);
   page.counter("baolian_view_changes_total", "Views that have begun since the start.",
                figures.view_changes);
@@ -99,16 +99,16 @@ void write_chain(const MetricFigures& figures, MetricPage& page) {
 void write_peers(const NodeFacts& facts, MetricPage& page) {
   page.begin("gauge", "baolian_peer_connected",
              "1 if the node of this institution is connected and answers.");
-  for (const auto& peer : facts.peers) page.of_peer(peer, flag(peer.is_reachable()));
+  for (const auto& peer : facts.peers) page.of_peer(peer, one_if(peer.is_reachable()));
   page.begin("gauge", "baolian_peer_needed",
              "1 for a validator, an evaluator, an authority and a partner of an open claim.");
-  for (const auto& peer : facts.peers) page.of_peer(peer, flag(!peer.needed_as().empty()));
+  for (const auto& peer : facts.peers) page.of_peer(peer, one_if(!peer.needed_as().empty()));
   page.gauge("baolian_evaluators", "Evaluators of pseudonyms; 0 if today's pseudonyms need none.",
              facts.evaluators.places);
   page.gauge("baolian_evaluators_answering", "Evaluators that answer; a claim needs two.",
              facts.evaluators.answering);
   page.gauge("baolian_pseudonyms_available", "0 if the evaluators give this node no pseudonyms.",
-             flag(facts.evaluators.suffice()));
+             one_if(facts.evaluators.suffice()));
   page.begin("gauge", "baolian_peer_height", "Certified block that the peer has reported.");
   for (const auto& peer : facts.peers) {
     if (peer.height) page.of_peer(peer, peer.height->value);
@@ -157,7 +157,7 @@ void write_machine(const MetricFigures& figures, MetricPage& page) {
                disk.size_files);
   }
   page.gauge("baolian_accepts_work", "0 if the node refuses new work, because its disk is full.",
-             flag(figures.facts.disk.level != DiskGuard::Level::full));
+             one_if(figures.facts.disk.level != DiskGuard::Level::full));
   if (const auto& certificate = figures.facts.certificate) {
     page.gauge("baolian_certificate_expiry_timestamp_seconds",
                "When the certificate of public_api_listen expires.",
@@ -166,10 +166,10 @@ void write_machine(const MetricFigures& figures, MetricPage& page) {
   page.gauge("baolian_backup_timestamp_seconds", "When the newest backup was made; 0: never.",
              figures.newest_backup.value / 1'000);
   page.gauge("baolian_backup_damaged", "1 if the newest backup has failed its check.",
-             flag(figures.is_backup_damaged));
+             one_if(figures.is_backup_damaged));
   page.gauge("baolian_backup_lacks_key_parts",
              "1 if this node has keys or key parts that its newest backup lacks.",
-             flag(figures.backup_lacks_key_parts));
+             one_if(figures.backup_lacks_key_parts));
   page.gauge("baolian_warnings", "Warnings that `baolian node status` shows now.",
              figures.warnings);
   page.begin("gauge", "baolian_build_info", "Version of the program.");
