@@ -1,12 +1,21 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(baolian VERSION 0.5.0 LANGUAGES CXX
         DESCRIPTION "A permissioned chain for health-insurance claims and data-access auditing")
 # project() takes digits only. Between releases, add the suffix -dev here.
 set(BAOLIAN_VERSION ${PROJECT_VERSION}-dev)
 
-set(CMAKE_CXX_STANDARD 20)
+include(CheckCXXSourceCompiles)
+# Clang uses the library of GCC too, so this asks the library and not the compiler.
+check_cxx_source_compiles("#include <cstddef>\nstatic_assert(_GLIBCXX_RELEASE >= 16);\nint main() {}" BAOLIAN_HAS_GCC_16)
+if(NOT BAOLIAN_HAS_GCC_16)
+  unset(BAOLIAN_HAS_GCC_16 CACHE)
+  message(FATAL_ERROR "baolian needs GCC 16 or newer as g++ (docs/operate/install.md, Build from source).")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and the scan would rule out unity builds
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 # Two programs are installed. `cpack` and `ninja install` would otherwise build all tests first.
@@ -21,10 +30,6 @@ option(BAOLIAN_FUZZ "Make the fuzz targets libFuzzer programs (clang only); no o
 option(BAOLIAN_COVERAGE "Count executed lines and branches (tools/coverage.sh)" OFF)
 option(BAOLIAN_TIDY "Run clang-tidy beside the compiler (tools/tidy.sh)" OFF)
 set(BAOLIAN_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=: address,undefined or thread")
-
-if(POLICY CMP0167)
-  cmake_policy(SET CMP0167 NEW)  # Boost's own configuration instead of CMake's module
-endif()
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
 include(BaolianTargets)

@@ -7,11 +7,11 @@ add_library(baolian_options INTERFACE)
 target_compile_options(baolian_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Wold-style-cast
   -Woverloaded-virtual -Wimplicit-fallthrough
-  # clang 14 does not count a call through `this` inside a generic lambda, nor what a template may use of a type.
-  $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-lambda-capture -Wno-unused-const-variable -Wno-unused-function>
+  # Clang does not count what a template may use of a type.
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-const-variable -Wno-unused-function>
   $<$<CXX_COMPILER_ID:Clang>:-Werror=thread-safety>  # core/mutex.h
-  # GCC 14 takes the empty alternatives of std::variant and std::optional for values that are read.
-  $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,13>>:-Wno-maybe-uninitialized>)
+  # GCC takes the empty alternatives of std::variant and std::optional for values that are read.
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 # Assertions name files by their path in the project, so that each clone compiles the same objects.
 target_compile_options(baolian_options INTERFACE -fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 if(BAOLIAN_WARNINGS_AS_ERRORS)
@@ -41,13 +41,13 @@ if(BAOLIAN_COVERAGE)
   target_link_options(baolian_options INTERFACE --coverage)
 endif()
 if(BAOLIAN_TIDY)
-  find_program(BAOLIAN_CLANG_TIDY NAMES clang-tidy clang-tidy-14 REQUIRED)
+  find_program(BAOLIAN_CLANG_TIDY clang-tidy-22 REQUIRED)
   set(CMAKE_CXX_CLANG_TIDY ${BAOLIAN_CLANG_TIDY})
 endif()
 
 find_program(BAOLIAN_MOLD mold)
 if(BAOLIAN_MOLD)
-  add_link_options(-fuse-ld=mold)
+  set(CMAKE_LINKER_TYPE MOLD)
 endif()
 # Only a new build folder looks for it. tools/test.sh installs it later, and another command line would compile everything again.
 if(NOT DEFINED BAOLIAN_CCACHE)
@@ -56,7 +56,7 @@ endif()
 if(BAOLIAN_CCACHE)
   # Paths below the project are hashed as relative ones: a clone in another directory finds what the first one compiled.
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
-      CCACHE_SLOPPINESS=pch_defines,time_macros ${BAOLIAN_CCACHE})
+      CCACHE_COMPILERCHECK=string:${CMAKE_CXX_COMPILER_ID}-${CMAKE_CXX_COMPILER_VERSION} CCACHE_SLOPPINESS=pch_defines,time_macros ${BAOLIAN_CCACHE})
 endif()
 
 # Reading headers is most of a build. Up to 20 files of a folder, or 30 of a subject of the node, are one unit:

@@ -4,6 +4,14 @@ find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 
 install(TARGETS baoliand baolian)
 
+# Debian's C++ runtime is older than GCC 16, so the programs bring their own.
+set_target_properties(baoliand baolian PROPERTIES INSTALL_RPATH $ORIGIN/../lib/baolian)
+foreach(library libstdc++.so.6 libgcc_s.so.1)
+  execute_process(COMMAND g++ -print-file-name=${library} OUTPUT_VARIABLE file OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  file(REAL_PATH ${file} file)
+  install(FILES ${file} DESTINATION lib/baolian RENAME ${library})
+endforeach()
+
 # The programs know their commands and options best, so their manuals are made from their --help.
 # This happens when they are installed: a build is then complete with the programs alone.
 set(manuals ${CMAKE_CURRENT_BINARY_DIR}/manuals)

@@ -15,7 +15,7 @@ if [[ ${1:-} == -h || ${1:-} == --help ]]; then
   sed -n '2,10s/^# \{0,1\}//p' "$0"
   exit 0
 fi
-command -v clang++ >/dev/null || { echo "fuzz.sh: clang is not installed" >&2; exit 2; }
+command -v clang++-22 >/dev/null || { echo "fuzz.sh: clang-22 is not installed" >&2; exit 2; }
 
 minimize=no
 seconds=

@@ -7,12 +7,21 @@ build=$here/../build
 lists=("$here/packages-build.txt")
 [[ ${1-} == --test ]] && lists+=("$here/packages-test.txt")
 
+# require NAME VERSION COMMAND...: Debian has no package of these versions.
+require() {
+  local found
+  found=$("${@:3}" 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)+' | sed -n 1p) || true
+  printf '%s\n' "$2" "${found:-0}" | sort --version-sort --check=quiet && return
+  echo "baolian needs $1 $2 or newer; '$3' here is ${found:-missing}. See docs/operate/install.md, Build from source." >&2
+  exit 1
+}
+require GCC 16 g++ -dumpfullversion
+require CMake 4.4 cmake --version
+require Node.js 26 node --version
+
 missing=()
 while read -r package; do
   [[ -z $package || $package == \#* ]] && continue
-  # Node.js and npm may come from another source than Debian.
-  if [[ $package == nodejs ]] && command -v node >/dev/null; then continue; fi
-  if [[ $package == npm ]] && command -v npm >/dev/null; then continue; fi
   # Debian has this optional library only for x86-64.
   if [[ $package == libipsec-mb-dev && $(uname -m) != x86_64 ]]; then continue; fi
   status=$(dpkg-query -W -f='${Status}' "$package" 2>/dev/null || true)
@@ -33,9 +42,6 @@ elif command -v sudo >/dev/null && sudo -n true 2>/dev/null; then
   as_root=(sudo)
 elif ((${#missing[@]} == 0)); then
   exit 0 # promtool alone: its tests say that they skip
-elif [[ ${1-} != --test && ${missing[*]} == npm ]]; then
-  echo "npm is missing, so the programs are built without the console. As root: apt-get install npm" >&2
-  exit 0
 else
   echo "These Debian packages are missing and need an administrator. Run as root:" >&2
   echo "  apt-get update && apt-get install -y --no-install-recommends ${missing[*]}" >&2

@@ -10,7 +10,7 @@ if [[ ${1:-} == -h || ${1:-} == --help ]]; then
   sed -n '2,6s/^# \{0,1\}//p' "$0"
   exit 0
 fi
-command -v clang-tidy >/dev/null || { echo "tidy.sh: clang and clang-tidy are not installed" >&2; exit 2; }
+command -v clang-tidy-22 >/dev/null || { echo "tidy.sh: clang-tidy-22 is not installed" >&2; exit 2; }
 
 libraries=("$@")
 ((${#libraries[@]} > 0)) || libraries=(core crypto consensus ledger contracts adjudication)

@@ -2,13 +2,12 @@
 
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { buildManual } from './src/manual/build.mjs';
 import { buildVerifyPage, withVerifier } from './src/verify/build.mjs';
 
-const web = dirname(fileURLToPath(import.meta.url));
+const web = import.meta.dirname;
 const files = new Map();
 
 /** Adds the files of one entry point. Returns their addresses by extension. */

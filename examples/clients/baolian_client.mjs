@@ -1,4 +1,4 @@
-// Signed requests with Node.js 18 or newer. It needs no library; see docs/integrate/start.md.
+// Signed requests with Node.js 26. It needs no library; see docs/integrate/start.md.
 import { createHash, createPrivateKey, randomBytes, sign } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, realpathSync } from 'node:fs';

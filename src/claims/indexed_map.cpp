@@ -44,9 +44,7 @@ contracts::CodeMap IndexedMap::part_for(const contracts::ClaimPayload& bill) con
 std::vector<const contracts::MapEntry*> IndexedMap::search(std::string_view text,
                                                            std::size_t most) const {
   const std::string beginning = contracts::comparable_code(text);
-  const auto has_text = [&](const contracts::MapTarget& one) {
-    return one.name.find(text) != std::string::npos;
-  };
+  const auto has_text = [&](const contracts::MapTarget& one) { return one.name.contains(text); };
   std::vector<const contracts::MapEntry*> out;
   for (auto at = places_.begin(); at != places_.end() && out.size() < most; ++at) {
     const contracts::MapEntry& one = map_.entries[at->second];

@@ -41,7 +41,7 @@ bool is_icd10_of_any_system(const contracts::CodeRange& range) {
 /// A bill that names no system counts as ICD-10, as for the engine.
 bool is_icd10_system(const std::string& written, const contracts::CodeMap* map) {
   const std::string system = normalized(written);
-  if (system.empty() || system.find("ICD") != std::string::npos) return true;
+  if (system.empty() || system.contains("ICD")) return true;
   // The national registry (WS 364), and that of HL7. Editions add further arcs.
   for (const char* oid : {"2.16.156.10011.2.3.3.11.", "2.16.840.1.113883.6.3."}) {
     if ((system + '.').find(oid) != std::string::npos) return true;

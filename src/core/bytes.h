@@ -38,7 +38,7 @@ inline void append(Bytes& out, BytesView more) { out.insert(out.end(), more.begi
 inline std::uint64_t first_bytes(BytesView bytes) {
   std::uint64_t out = 0;
   std::memcpy(&out, bytes.data(), sizeof out);
-  if constexpr (std::endian::native == std::endian::little) out = __builtin_bswap64(out);
+  if constexpr (std::endian::native == std::endian::little) out = std::byteswap(out);
   return out;
 }
 

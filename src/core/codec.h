@@ -283,7 +283,7 @@ class ByteWriter {
       integer(v);
     } else if constexpr (CodecEnum<T>) {
       ASSERT(is_enum_value<T>(static_cast<std::uint64_t>(v)));
-      integer(static_cast<std::underlying_type_t<T>>(v));
+      integer(std::to_underlying(v));
     } else if constexpr (kIsFixedBytes<T>) {
       raw(v.view());
     } else if constexpr (kIsNumber<T>) {

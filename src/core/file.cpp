@@ -181,7 +181,7 @@ Result<void> sweep_temporaries(const std::string& directory) {
   if (open == nullptr) return io_error("cannot list", directory);
   while (const dirent* entry = ::readdir(open.get())) {
     const std::string_view name = entry->d_name;
-    if (name.find(kTemporaryMark) == name.npos || name.find(own_mark()) != name.npos) continue;
+    if (!name.contains(kTemporaryMark) || name.contains(own_mark())) continue;
     TRY(remove_file(directory + "/" + entry->d_name));
   }
   return ok();

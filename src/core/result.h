@@ -1,6 +1,6 @@
-/// Result<T> holds a value or an Error. The member names are those of std::expected, which C++20
-/// lacks. It is for failures that can be expected: invalid input, refused requests, missing
-/// objects. A wrong assumption of this program fails an ASSERT instead.
+/// Result<T> holds a value or an Error. The member names are those of std::expected, but an Error
+/// converts to it. It is for failures that can be expected: invalid input, refused requests,
+/// missing objects. A wrong assumption of this program fails an ASSERT instead.
 #pragma once
 
 #include <cstdint>

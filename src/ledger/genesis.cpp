@@ -294,8 +294,6 @@ Result<void> check_institution(const Institution& institution, std::uint8_t sign
   return check_institutions(alone);
 }
 
-bool has_role(const Member& member, Role role) {
-  return std::ranges::find(member.roles, role) != member.roles.end();
-}
+bool has_role(const Member& member, Role role) { return std::ranges::contains(member.roles, role); }
 
 }  // namespace baolian::ledger

@@ -144,7 +144,7 @@ Error JsonFormReader::unknown_key(const Json& in,
                                   const std::vector<std::string_view>& known) const {
   for (const auto& member : in.items()) {
     const std::string& key = member.key();
-    if (std::find(known.begin(), known.end(), key) != known.end()) continue;
+    if (std::ranges::contains(known, key)) continue;
     // A key that is not an identifier may contain confidential text, so the error does not repeat
     // it.
     if (is_identifier(key)) return bad("unknown key " + key);

@@ -97,7 +97,7 @@ std::string percent_encode(std::string_view text) {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
   std::string out;
   for (const char c : text) {
-    if (kUnreserved.find(c) != std::string_view::npos) {
+    if (kUnreserved.contains(c)) {
       out.push_back(c);
     } else {
       out += fmt::format("%{:02X}", unsigned{static_cast<unsigned char>(c)});

@@ -73,7 +73,7 @@ class HttpsClient::State {
     request.version(11);
     request.method_string(method);
     request.target(target);
-    const bool is_ipv6 = config_.host.find(':') != std::string::npos;  // RFC 3986, 3.2.2
+    const bool is_ipv6 = config_.host.contains(':');  // RFC 3986, 3.2.2
     request.set(http::field::host, (is_ipv6 ? "[" + config_.host + "]" : config_.host) + ":" +
                                        std::to_string(config_.port));
     if (!are_sendable(headers)) {

@@ -37,7 +37,7 @@ bool is_ready(int socket, short events, std::uint64_t deadline_ms) {
 std::string read_request_line(int client, std::uint64_t deadline_ms) {
   std::string text;
   std::array<char, 4096> part{};
-  while (text.find("\r\n\r\n") == std::string::npos) {
+  while (!text.contains("\r\n\r\n")) {
     if (text.size() > kTextRequestBytesMax || !is_ready(client, POLLIN, deadline_ms)) return {};
     const ssize_t got = ::recv(client, part.data(), part.size(), 0);
     if (got <= 0) return {};

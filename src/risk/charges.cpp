@@ -132,7 +132,7 @@ const PriceList::Entry* listed_entry(const PriceList& list, const Charge& charge
   for (const Charge::Code& one : charge.codes) {
     std::string_view code = one.code;
     auto found = list.entries.find(code);
-    while (found == list.entries.end() && code.find('-') != std::string_view::npos) {
+    while (found == list.entries.end() && code.contains('-')) {
       code = code.substr(0, code.rfind('-'));
       found = list.entries.find(code);
     }
@@ -213,7 +213,7 @@ Selection Charges::select(const ItemSet& set) const {
     const std::uint64_t bits = bits_of_bytes(name);
     for (std::size_t i = 0; i < charges_.size(); ++i) {
       const Charge& one = charges_[i];
-      if ((one.name_bytes & bits) == bits && one.name.find(name) != std::string::npos) {
+      if ((one.name_bytes & bits) == bits && one.name.contains(name)) {
         is_inside[i] = 1;
       }
     }
@@ -222,9 +222,7 @@ Selection Charges::select(const ItemSet& set) const {
   for (std::size_t i = 0; i < charges_.size(); ++i) {
     const Charge& one = charges_[i];
     if (is_inside[i] != 0) {
-      const auto is_in_name = [&](const std::string& text) {
-        return one.name.find(text) != std::string::npos;
-      };
+      const auto is_in_name = [&](const std::string& text) { return one.name.contains(text); };
       if (std::ranges::none_of(set.not_names, is_in_name)) out.inside.push_back(&one);
     } else if (lacks_system ||
                (set.names.empty() ? !set.ranges.empty() && one.codes.empty() : one.name.empty())) {

@@ -141,7 +141,7 @@ void World::build_genesis() {
 void World::start() {
   for (const ledger::Institution& institution : genesis_.institutions) {
     const auto& kinds = institution.kinds;
-    if (std::find(kinds.begin(), kinds.end(), InstitutionKind::insurer) != kinds.end()) {
+    if (std::ranges::contains(kinds, InstitutionKind::insurer)) {
       genesis_.subject_key_checks.push_back({institution.id, {}});
     }
   }

@@ -52,8 +52,6 @@ baolian_fuzz(log_replay SOURCES log_replay_fuzz.cpp LINK baolian_fuzz_parts)
 # Three correct validators in one thread, for the targets of the engine.
 add_library(baolian_fuzz_network STATIC correct_nodes.cpp witness.cpp)
 target_include_directories(baolian_fuzz_network PUBLIC ${CMAKE_SOURCE_DIR}/tests)
-# GCC 12 takes the members of an empty std::optional for read.
-target_compile_options(baolian_fuzz_network PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 target_link_libraries(baolian_fuzz_network PUBLIC baolian::engine_node PRIVATE baolian_options)
 baolian_unity(baolian_fuzz_network)
 baolian_fuzz(engine_step SOURCES engine_step_fuzz.cpp liar.cpp LINK baolian_fuzz_network)

@@ -21,9 +21,9 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BASE = "b37aa018"  # the last commit before this check
 SKIPPED = 77
-# Version 14 takes the 0 of each defaulted <=> for a pointer. A unit includes source files on purpose.
+# A unit includes source files on purpose.
 # The rules for names exclude reserved ones already, and that check is slow.
-CHECKS = "-modernize-use-nullptr,-bugprone-suspicious-include,-bugprone-reserved-identifier"
+CHECKS = "-bugprone-suspicious-include,-bugprone-reserved-identifier"
 PASSED = pathlib.Path.home() / ".cache" / "baolian" / "clang-tidy"
 # Gives the entry point of each fuzz target its own name, so that they fit into one unit.
 FUZZ_NAMES = ["-DFUZZ_JOINED(n)=fuzz_entry_##n", "-DFUZZ_ENTRY(n)=FUZZ_JOINED(n)", "-DLLVMFuzzerTestOneInput=FUZZ_ENTRY(__COUNTER__)"]
@@ -54,7 +54,8 @@ def compiler_options(build: pathlib.Path) -> list[str]:
     """The folders and definitions of all targets together."""
     entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
     words = {word for entry in entries for word in shlex.split(entry["command"])}
-    return ["-std=c++20", "-w", *FUZZ_NAMES, *sorted(word for word in words if word.startswith(("-I", "-D")))]
+    gcc = pathlib.Path(run("g++", "-print-libgcc-file-name").stdout.strip()).resolve().parent
+    return ["-std=c++23", f"--gcc-install-dir={gcc}", "-w", *FUZZ_NAMES, *sorted(word for word in words if word.startswith(("-I", "-D")))]
 
 
 def includes(files: list[str]) -> list[str]:
@@ -77,12 +78,12 @@ def stamp(file: str, options: list[str]) -> pathlib.Path:
 
 def findings(files: list[str], options: list[str], empty: pathlib.Path) -> list[str]:
     """Two files may give the same name to their helpers. The files with errors then get a unit of their own."""
-    compiled = run("clang++", "-fsyntax-only", "-ferror-limit=0", *options, *includes(files), empty)
+    compiled = run("clang++-22", "-fsyntax-only", "-ferror-limit=0", *options, *includes(files), empty)
     if len(files) > 1 and compiled.returncode != 0:
         apart = [file for file in files[1:] if re.search(rf"{re.escape(file)}:\d+:\d+: error", compiled.stderr)] or files[len(files) // 2:]
         return findings([file for file in files if file not in apart], options, empty) + findings(apart, options, empty)
     own = "|".join(re.escape(file) for file in files)
-    done = run("clang-tidy", "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--checks={CHECKS}", "--warnings-as-errors=*",
+    done = run("clang-tidy-22", "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--checks={CHECKS}", "--warnings-as-errors=*",
                f"--header-filter=/({own})$", empty, "--", *options, *includes(files))
     print(f"checked a unit of {len(files)} files", flush=True)
     faulty = [file for file in files if file in done.stdout]
@@ -94,9 +95,8 @@ def findings(files: list[str], options: list[str], empty: pathlib.Path) -> list[
 
 
 def main() -> int:
-    # Each version has other checks.
-    if not shutil.which("clang-tidy") or "version 14." not in run("clang-tidy", "--version").stdout:
-        print("skipped: only clang-tidy 14 (Debian 12) is used")
+    if not shutil.which("clang-tidy-22"):
+        print("skipped: clang-tidy-22 is not installed")
         return SKIPPED
     if run("git", "cat-file", "-e", BASE).returncode != 0:
         print(f"skipped: this copy lacks the history since {BASE}")

@@ -8,7 +8,7 @@ import { JsonNumber } from './json.mjs';
 import { demand, refuse } from './refuse.mjs';
 
 export const ASCENDING = { ascending: true };
-const LONE_SURROGATE = /\p{Surrogate}/u; // Node 18 of Debian 12 has no isWellFormed()
+const LONE_SURROGATE = /\p{Surrogate}/u; // the console's oldest browsers have no isWellFormed()
 
 // ---- bytes in and out
 

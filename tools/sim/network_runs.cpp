@@ -111,7 +111,7 @@ std::string_view numbered(const RunOptions& options) {
 
 std::string command_of(const RunOptions& options, std::uint64_t number) {
   std::string out = sim::repeating_command(config_of(options, number));
-  const bool named = out.find("--bug") != std::string::npos;
+  const bool named = out.contains("--bug");
   if (!options.bug.empty() && !named) out += " --bug " + options.bug;
   return out;
 }

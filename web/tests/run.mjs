@@ -1,11 +1,11 @@
-// Runs tests/unit, or the named files of tests/stories. They are bundled first, because Node 18 does not read TypeScript.
+// Runs tests/unit, or the named files of tests/stories. They are bundled first, because Node does not read JSX.
 
 import { readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 
-const tests = dirname(fileURLToPath(import.meta.url));
+const tests = import.meta.dirname;
 const [kind, ...named] = process.argv.slice(2);
 const files = named.length ? named : readdirSync(join(tests, kind));
 
@@ -23,6 +23,4 @@ await build({
 });
 process.chdir(join(tests, '../..'));
 process.setSourceMapsEnabled(true);
-// libsodium takes random numbers from it, and Node 18 has it only as a module.
-globalThis.crypto ??= (await import('node:crypto')).webcrypto;
 await import(pathToFileURL(outfile));

@@ -120,7 +120,7 @@ bool is_like_icd10(const std::string& code) {
 
 /// Whether a code of ICD is malformed, as "K3" or "080.0", while the product excludes such codes.
 bool is_malformed(const DecisionInput& input, const CodedValue& code) {
-  const bool is_icd = code.system.empty() || code.system.find("ICD") != std::string::npos;
+  const bool is_icd = code.system.empty() || code.system.contains("ICD");
   const auto expects_icd10 = [&](const CodeRange& range) {
     return is_like_icd10(range.first) && (is_icd || range.system == code.system);
   };

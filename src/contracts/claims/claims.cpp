@@ -22,8 +22,7 @@ using ledger::LogKind;
 bool names_record(const ClaimState& claim, const RecordRef& record) {
   return claim.payload == record ||
          std::binary_search(claim.records.begin(), claim.records.end(), record) ||
-         std::find(claim.supplements.begin(), claim.supplements.end(), record) !=
-             claim.supplements.end();
+         std::ranges::contains(claim.supplements, record);
 }
 
 bool is_readable(const ClaimState& claim) {

@@ -70,8 +70,7 @@ Code use_originator_nonce(OperationContext& context, const Cosignature& cosignat
 
 bool is_duplicate(const OperationContext& context, const Cosignature& cosignature) {
   if (cosignature.key == context.sender_key) return true;
-  if (std::find(context.person_keys.begin(), context.person_keys.end(), cosignature.key) !=
-      context.person_keys.end()) {
+  if (std::ranges::contains(context.person_keys, cosignature.key)) {
     return true;
   }
   return std::ranges::any_of(context.cosigners, [&](const Cosigner& c) {

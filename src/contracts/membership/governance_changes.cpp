@@ -21,7 +21,7 @@ struct Change {
 };
 
 bool is_kind(const std::vector<InstitutionKind>& kinds, InstitutionKind kind) {
-  return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
+  return std::ranges::contains(kinds, kind);
 }
 
 /// Whether the node could be written: its keys are its own, and its address can be used.

@@ -10,13 +10,9 @@ using ledger::Capacity;
 using ledger::InstitutionKind;
 using ledger::Role;
 
-bool InstitutionState::is(InstitutionKind kind) const {
-  return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
-}
+bool InstitutionState::is(InstitutionKind kind) const { return std::ranges::contains(kinds, kind); }
 
-bool MemberState::has(Role role) const {
-  return std::find(member.roles.begin(), member.roles.end(), role) != member.roles.end();
-}
+bool MemberState::has(Role role) const { return std::ranges::contains(member.roles, role); }
 
 std::optional<MemberState> find_member(const ledger::StateReader& state, const PublicKey& key) {
   return ledger::read_as<MemberState>(state, keys::member(key));

@@ -184,7 +184,7 @@ Code check_originator(const OperationContext& context, const Originator& origina
   if (originator.institution != context.sender.institution) {
     // An institution can request for another one only with the signature of the originator.
     if (!has_signed) return Code::originator_not_bound;
-    if (std::find(via.begin(), via.end(), context.sender.institution) == via.end()) {
+    if (!std::ranges::contains(via, context.sender.institution)) {
       return Code::sender_not_among_via;
     }
   }

@@ -98,7 +98,7 @@ struct Vocabulary {
       if (std::ranges::count(words, cell) > 0) return {meaning, false};
     }
     const auto is_in_cell = [&](const std::string& word) {
-      return word.size() > 1 && cell.find(word) != std::string::npos;
+      return word.size() > 1 && cell.contains(word);
     };
     Action out;
     int found = 0;
@@ -224,7 +224,7 @@ Line line_of_row(const Columns& table, const SheetRow& row, std::string_view act
   if (is_short && out.time && table.has("action") && table.cell(row, "action").empty()) {
     out.defect = "it ends before its action";
   }
-  if (out.number.find("E+") != std::string::npos) {
+  if (out.number.contains("E+")) {
     out.defect = "a spreadsheet rounded its log number; export the log again";
   }
   if (!row.fault.empty()) out.defect = row.fault;

@@ -55,14 +55,12 @@ Outcome outcome_of(std::string_view text);
 bool names_failure(std::string_view text);
 
 inline bool is_one_of(std::string_view text, std::initializer_list<std::string_view> words) {
-  return std::ranges::find(words, text) != words.end();
+  return std::ranges::contains(words, text);
 }
 inline std::string_view without_leading(std::string_view text, std::string_view characters) {
   return text.substr(std::min(text.find_first_not_of(characters), text.size()));
 }
-inline bool has_text(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
+inline bool has_text(std::string_view text, std::string_view part) { return text.contains(part); }
 inline bool is_digits(std::string_view text) {
   return !text.empty() && without_leading(text, kDigits).empty();
 }

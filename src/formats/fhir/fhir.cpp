@@ -443,7 +443,7 @@ Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& opti
     }
     std::string note = inactive_note(bundle, stay);
     const auto& notes = out.passed_over;
-    if (!note.empty() && std::find(notes.begin(), notes.end(), note) == notes.end()) {
+    if (!note.empty() && !std::ranges::contains(notes, note)) {
       out.passed_over.push_back(std::move(note));
     }
     out.discharges.push_back(*std::move(discharge));

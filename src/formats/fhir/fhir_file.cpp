@@ -89,9 +89,7 @@ bool is_cut_after_patient(const std::vector<std::string_view>& lines) {
   if (member_of_line(*last, "resourceType") != "Patient") return false;
   // An earlier stay may name it, for example as a newborn's mother.
   const std::string reference = "Patient/" + member_of_line(*last, "id") + '"';
-  const auto has_reference = [&](std::string_view line) {
-    return line.find(reference) != std::string_view::npos;
-  };
+  const auto has_reference = [&](std::string_view line) { return line.contains(reference); };
   return std::ranges::count(lines, *last) > 1 || std::none_of(last, lines.rend(), has_reference);
 }
 

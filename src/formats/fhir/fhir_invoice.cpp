@@ -128,7 +128,7 @@ Result<void> check_parts(const JsonNode& payment, std::string_view place) {
   TRY(const auto parts, list_member(payment, "extension", place));
   for (const JsonNode& part : parts) {
     TRY(const std::string url, code_member(part, "url", kSystemBytesMax, place));
-    if (std::find(kPaymentParts.begin(), kPaymentParts.end(), url) == kPaymentParts.end()) {
+    if (!std::ranges::contains(kPaymentParts, url)) {
       return invalid_at(
           place,
           "a part has an unknown name; use basic-pool, serious-illness, aid, other-funds, "

@@ -36,7 +36,7 @@ Result<const BundleEntry*> valid_record(const Bundle& bundle, const BundleEntry*
 /// of one of its systems.
 bool contradicts(const JsonNode& reference, const BundleEntry& patient) {
   const std::string target = text_in(&reference, "reference") + "/";
-  if (!patient.id.empty() && target.find("PATIENT/") != std::string::npos &&
+  if (!patient.id.empty() && target.contains("PATIENT/") &&
       target.find("PATIENT/" + normalized(patient.id) + "/") == std::string::npos) {
     return true;
   }
@@ -100,7 +100,7 @@ std::string whole_name(const JsonNode& name) {
 
 /// What programs write for characters that they could not convert to another encoding.
 bool has_lost_characters(std::string_view name) {
-  const auto has = [&](std::string_view sign) { return name.find(sign) != std::string_view::npos; };
+  const auto has = [&](std::string_view sign) { return name.contains(sign); };
   return has("?") || has("？") || has("\uFFFD") || has("锟斤拷");
 }
 

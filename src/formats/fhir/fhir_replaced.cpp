@@ -74,7 +74,7 @@ bool has_text(const JsonNode* node, std::string_view key, const Test& test) {
 /// Whether the type calls the bill a credit note. Some programs write its amounts without a sign.
 bool has_credit_type(const BundleEntry& bill) {
   const auto is_credit = [](const std::string& text) {
-    const auto has = [&](const char* word) { return text.find(word) != std::string::npos; };
+    const auto has = [&](const char* word) { return text.contains(word); };
     // 381 is the document code of UN/CEFACT.
     return text == "381" ||
            std::ranges::any_of(std::array{"CREDIT", "REFUND", "红字", "红冲", "冲红", "退费"}, has);

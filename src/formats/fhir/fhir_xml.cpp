@@ -114,7 +114,7 @@ class JsonWriter {
   /// XML itself.
   Result<void> check_attributes(pugi::xml_node node) const {
     const std::string_view element = local_name(node);
-    if (element.find(':') != std::string_view::npos && !element.ends_with(":div")) {
+    if (element.contains(':') && !element.ends_with(":div")) {
       return wrong(node,
                    "the element has another prefix than the one that the root declares for FHIR");
     }
@@ -123,7 +123,7 @@ class JsonWriter {
       if (name == "xmlns" && attribute.value() != kFhirNamespace) {
         return wrong(node, "the element is not of FHIR's namespace, http://hl7.org/fhir");
       }
-      if (name == "xmlns" || name.find(':') != std::string_view::npos) continue;
+      if (name == "xmlns" || name.contains(':')) continue;
       if (name != "value" && name != "id" && name != "url") {
         return wrong(node, "FHIR has no such attribute; values are in the attribute `value`");
       }

@@ -106,8 +106,8 @@ unsigned currency_minor_digits(std::string_view code) {
                                                    "KMF", "KRW", "PYG", "RWF", "UGX", "VND",
                                                    "VUV", "XAF", "XOF", "XPF"};
   constexpr std::array<std::string_view, 7> kThree{"BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND"};
-  if (std::find(kNone.begin(), kNone.end(), code) != kNone.end()) return 0;
-  if (std::find(kThree.begin(), kThree.end(), code) != kThree.end()) return 3;
+  if (std::ranges::contains(kNone, code)) return 0;
+  if (std::ranges::contains(kThree, code)) return 3;
   return 2;
 }
 

@@ -94,7 +94,7 @@ bool is_mistyped_resident(std::string_view number) {
 
 std::string wrong_form(std::string_view number, bool has_residents) {
   if (number.empty()) return "there is no number";
-  if (number.find('*') != std::string_view::npos) {
+  if (number.contains('*')) {
     return "the number is masked with '*'; give the whole number";
   }
   if (has_residents && are_digits(number)) {

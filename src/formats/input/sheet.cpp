@@ -37,7 +37,7 @@ Result<void> check_size_of_text(std::FILE* file, std::string piece, std::size_t 
   const bool is_utf16 = piece.starts_with("\xFF\xFE") || piece.starts_with("\xFE\xFF");
   if (size <= limits.lines) return ok();
   const long begin = std::ftell(file);
-  const char end = piece.find('\n') == std::string::npos ? '\r' : '\n';
+  const char end = piece.contains('\n') ? '\n' : '\r';
   std::size_t lines = 0;
   while (!piece.empty()) {
     for (std::size_t at = piece.find(end); at != std::string::npos; at = piece.find(end, at + 1)) {

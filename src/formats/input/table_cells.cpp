@@ -60,7 +60,7 @@ TableCells split_row(std::string_view row, std::string_view separators) {
         out.is_open = false;
         was_quoted = true;
       }
-    } else if (separators.find(c) != std::string_view::npos) {
+    } else if (separators.contains(c)) {
       out.cells.push_back(bare_cell(cell));
       cell.clear();
       was_quoted = false;

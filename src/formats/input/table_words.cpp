@@ -35,8 +35,7 @@ bool says_done(std::string_view text) {
 }  // namespace
 
 bool has_any(std::string_view text, Words words) {
-  return std::ranges::any_of(
-      words, [&](std::string_view word) { return text.find(word) != std::string_view::npos; });
+  return std::ranges::any_of(words, [&](std::string_view word) { return text.contains(word); });
 }
 
 bool is_any(std::string_view text, Words words) { return std::ranges::count(words, text) > 0; }

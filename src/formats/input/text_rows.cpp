@@ -92,7 +92,7 @@ class TextLines {
       break;
     }
     ++number_;
-    if (!is_log && line.find('\0') != std::string::npos) {
+    if (!is_log && line.contains('\0')) {
       return fail(Errc::bad_utf8, fmt::format("{} is no text, or UTF-16 without its mark; {}",
                                               name_, fhir::kNameEncoding));
     }
@@ -229,8 +229,8 @@ class TextRows final : public RowSource {
 
   bool take_heading(SheetRow& row, const IsHeading& is_heading) override {
     // In "方式（现金，账户）" the wide comma belongs to the text.
-    const bool has_note = text_.find("（") != std::string::npos &&
-                          text_.find_first_of(kTableSeparators) != std::string::npos;
+    const bool has_note =
+        text_.contains("（") && text_.find_first_of(kTableSeparators) != std::string::npos;
     const std::string text = has_note ? text_ : narrow_separators(text_);
     std::vector<std::string> cells;
     std::string_view best;

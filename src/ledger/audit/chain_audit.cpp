@@ -338,7 +338,7 @@ void ChainWalk::check_strays() {
     check_block_keys(*this, tag);  // check_blocks() reads all 'b' rows
   for (const std::string_view tag : {"b", "c", "g", "h", "i", "p"}) {
     visit_rows(*this, Family::meta, as_bytes(tag), Damage::mark, [&](BytesView key, BytesView) {
-      if (std::ranges::find(kMarkNames, as_text(key)) == kMarkNames.end()) {
+      if (!std::ranges::contains(kMarkNames, as_text(key))) {
         found_stray(*this, Family::meta, key, std::nullopt, "no mark has this name");
       }
     });

@@ -198,8 +198,7 @@ Result<std::vector<FactGroup>> collect_facts(const Evidence& evidence, const Gen
 }
 
 bool is_institution_fact(std::string_view name) {
-  return std::find(kInstitutionFacts.begin(), kInstitutionFacts.end(), name) !=
-         kInstitutionFacts.end();
+  return std::ranges::contains(kInstitutionFacts, name);
 }
 
 std::vector<InstitutionId> unnamed_institutions(const Evidence& evidence, const Genesis& genesis) {

@@ -107,7 +107,7 @@ class Judge {
         out_.verdict = Verdict::newer_version;
       } else if (is_cut(file)) {
         out_.verdict = Verdict::incomplete;
-      } else if (file.find(kEvidenceFormat) == std::string_view::npos) {
+      } else if (!file.contains(kEvidenceFormat)) {
         out_.verdict = Verdict::no_evidence;
       }
       return evidence.error();

@@ -26,7 +26,7 @@ Signing find_signer(const Genesis& genesis, const PublicKey& key) {
 
 template <typename T>
 bool has_one(const std::vector<T>& values, T value) {
-  return std::find(values.begin(), values.end(), value) != values.end();
+  return std::ranges::contains(values, value);
 }
 
 bool may_state(const Signing& signing, TimeMs at) {

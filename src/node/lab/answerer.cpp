@@ -46,7 +46,7 @@ std::optional<contracts::CatalogState> first_version_of(const Services& services
 
 /// The table reader's errors name options that an approval does not have.
 Error with_choices_hint(Error error, const std::string& path) {
-  if (error.context.find("--") != std::string::npos) {
+  if (error.context.contains("--")) {
     error.context += "\nThe node's administrator writes such choices into " + choices_path(path) +
                      R"(, as in {"columns": "total=E", "rows": "ignore=5"}.)";
   }

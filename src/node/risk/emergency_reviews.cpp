@@ -49,7 +49,7 @@ void add_emergency(const EmergencyAccess& access, const std::string& reason, Fla
     if (std::ranges::count(to.records, access.record) == 0 && to.records.size() < kRecordsOfFlagMax)
       to.records.push_back(access.record);
   }
-  if (to.reason.find(reason) == std::string::npos && to.reason.size() < kReasonsBytesMax) {
+  if (!to.reason.contains(reason) && to.reason.size() < kReasonsBytesMax) {
     to.reason.append(to.reason.empty() ? "" : " / ").append(reason);
   }
 }

@@ -51,8 +51,7 @@ void StaffSources::note_form(const StaffEntry& entry) {
       return one.member == entry.member && one.action == entry.action && one.about == entry.about;
     });
     if (refused != forms_.rend()) forms_.erase(std::prev(refused.base()));
-  } else if (entry.evidence.starts_with("form ") ||
-             entry.evidence.find(", form ") != std::string::npos) {
+  } else if (entry.evidence.starts_with("form ") || entry.evidence.contains(", form ")) {
     forms_.push_back(entry);
   }
 }

@@ -195,7 +195,7 @@ void Faults::move_clock() {
 // ------------------------------------------------------------------ healing
 
 bool Faults::is_away(EndpointId endpoint) const {
-  return std::find(swarm_.away.begin(), swarm_.away.end(), endpoint) != swarm_.away.end();
+  return std::ranges::contains(swarm_.away, endpoint);
 }
 
 void Faults::heal() {

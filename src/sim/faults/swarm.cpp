@@ -117,7 +117,7 @@ std::vector<EndpointId> draw_validators(Prng& prng, std::vector<EndpointId> set,
   std::vector<EndpointId> outside;
   for (std::size_t i = 0; i < nodes; ++i) {
     const auto id = static_cast<EndpointId>(i);
-    if (std::find(set.begin(), set.end(), id) == set.end()) outside.push_back(id);
+    if (!std::ranges::contains(set, id)) outside.push_back(id);
   }
   const std::uint64_t choice = prng.below(100);
   const std::size_t leaver = prng.below(set.size());

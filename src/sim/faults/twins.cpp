@@ -136,9 +136,7 @@ class Play {
     consensus::SharedBytes bytes;
   };
 
-  bool is_twin(consensus::ReplicaId id) const {
-    return std::find(scenario_.twins.begin(), scenario_.twins.end(), id) != scenario_.twins.end();
-  }
+  bool is_twin(consensus::ReplicaId id) const { return std::ranges::contains(scenario_.twins, id); }
 
   void add(std::size_t endpoint) {
     const std::size_t n = config_.validators;

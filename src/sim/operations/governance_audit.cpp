@@ -142,7 +142,7 @@ class VoteCount {
       return fixed.first_height == height.next() && fixed.validators == plan_.second;
     }
     return fixed.first_height == height + present.log_window + 1 &&
-           std::find(allowed_.begin(), allowed_.end(), fixed.validators) != allowed_.end();
+           std::ranges::contains(allowed_, fixed.validators);
   }
 
   /// G2: the nodes of the state are those of the epochs.

@@ -236,7 +236,7 @@ OperationGenerator::Actor OperationGenerator::actor(const InstitutionId& institu
   for (const Actor& one : all) {
     const auto& roles = one.member.roles;
     const bool is_valid = one.member.valid_to > chain_.now();
-    if (is_valid && std::find(roles.begin(), roles.end(), role) != roles.end()) {
+    if (is_valid && std::ranges::contains(roles, role)) {
       fitting.push_back(one);
     }
   }

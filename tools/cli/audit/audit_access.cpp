@@ -464,7 +464,7 @@ void add_after_revocation(CLI::App& group, Context& context) {
 Result<json> ask_list(Context& context, const std::string& path, const AuditQuery& query) {
   TRY(const Period period, read_period(query));
   TRY(ApiClient client, context.connect());
-  const char* const joint = path.find('?') == std::string::npos ? "?" : "&";
+  const char* const joint = path.contains('?') ? "&" : "?";
   TRY(json answer,
       client.request_json("GET", path + joint + period_target(period, query.min_height)));
   TRY(write_evidence(client, answer, query.prove));

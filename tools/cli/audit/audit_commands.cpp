@@ -70,7 +70,7 @@ Result<std::string> pseudonym_id(const std::string& text) {
 
 /// An id as it stands in the request: institutions may be named, persons shown as in evidence.
 Result<std::string> list_id(const Context& context, const AuditQuery& query) {
-  if (query.id.find('/') != std::string::npos) return pseudonym_id(query.id);
+  if (query.id.contains('/')) return pseudonym_id(query.id);
   const bool is_institution =
       query.kind.ends_with("_institution") || query.kind.ends_with("_insurer");
   if (!is_institution) return query.id;

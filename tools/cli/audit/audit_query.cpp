@@ -375,7 +375,7 @@ Result<std::vector<std::string>> NumberOptions::read_all() const {
     TRY(text, read_text_file(file, kNumberFileMax));
   }
   if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
-  if (!is_utf8(text) || text.find('\0') != std::string::npos) {
+  if (!is_utf8(text) || text.contains('\0')) {
     return fail(Errc::bad_argument, (file == "-" ? std::string("standard input") : file) +
                                         " is not UTF-8 text; save it as UTF-8, one number a line");
   }

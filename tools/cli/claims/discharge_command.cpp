@@ -162,8 +162,7 @@ std::uint32_t time_for_size_ms(const std::vector<Source>& sources) {
 Result<void> add_payment_statement(const Context& context, const DischargeOptions& options,
                                    std::size_t files, std::string& target) {
   const auto add = [&](const std::string& name, std::uint64_t value) {
-    target +=
-        fmt::format("{}{}={}", target.find('?') == std::string::npos ? '?' : '&', name, value);
+    target += fmt::format("{}{}={}", target.contains('?') ? '&' : '?', name, value);
   };
   for (const auto& [name, text] :
        {std::pair(std::string("paid"), options.paid), {"refund", options.refund}}) {
@@ -216,7 +215,7 @@ std::optional<std::string> accepted_stay(const json& answer, std::set<std::strin
 
 Result<json> post_file(ApiClient& client, const std::string& target, const Source& source,
                        const net::HttpHeaders& headers, std::optional<std::string> accept) {
-  const char* const joint = target.find('?') == std::string::npos ? "?accept=" : "&accept=";
+  const char* const joint = target.contains('?') ? "&accept=" : "?accept=";
   std::set<std::string> asked;
   for (;;) {
     TRY(const std::string answer, client.send_file(accept ? target + joint + *accept : target,

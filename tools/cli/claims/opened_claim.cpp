@@ -60,7 +60,7 @@ std::string opened_claim_text(const json& answer, const std::string& evidence) {
 }
 
 Result<std::optional<OpenedClaim>> read_opened_claim(const std::string& text) {
-  if (text.find(kFormat) == std::string::npos) return std::optional<OpenedClaim>();
+  if (!text.contains(kFormat)) return std::optional<OpenedClaim>();
   const json file = json::parse(text, nullptr, false);
   if (!file.is_object() || exact_text_at(file, "format") != kFormat) {
     return std::optional<OpenedClaim>();

@@ -196,7 +196,7 @@ Result<std::optional<crypto::Secret>> passphrase_of(const RestoreArguments& argu
 bool is_only_locked(const AuditReport& report) {
   if (report.damage_count() != 1) return false;
   const ledger::Finding& only = report.findings().front();
-  return only.place == "config/keystore" && only.what.find("passphrase") != std::string::npos;
+  return only.place == "config/keystore" && only.what.contains("passphrase");
 }
 
 void run_check(Context& context, const RestoreArguments& arguments) {

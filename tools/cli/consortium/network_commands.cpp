@@ -102,8 +102,7 @@ Result<nlohmann::json> init(const InitOptions& options) {
   }
   for (node::InstitutionPlan& institution : plan.institutions) {
     const auto& kinds = institution.kinds;
-    const bool is_hospital =
-        std::find(kinds.begin(), kinds.end(), ledger::InstitutionKind::hospital) != kinds.end();
+    const bool is_hospital = std::ranges::contains(kinds, ledger::InstitutionKind::hospital);
     if (is_hospital) institution.departments = options.departments;
   }
   TRY(const node::NetworkFiles files, node::init_network(plan));

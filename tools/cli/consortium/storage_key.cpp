@@ -165,7 +165,7 @@ Result<bool> take_storage_keys(const std::string& backup, const node::Config& co
   const std::string used = ReencryptionState::read(data).keys;
   const auto own = StorageKeystore::open(config.keystore_file, node_passphrase_file(config));
   // A restore needs no passphrase if node and backup have one and the same key.
-  if (!own && needed == used && used.find(',') == std::string::npos) return false;
+  if (!own && needed == used && !used.contains(',')) return false;
   if (!own) return own.error();
   StorageKeys next = own->keys;
   if (needed.empty() ? next.number() > 1 : needed != next.id()) {

@@ -539,9 +539,8 @@ void add_changed(json& all, const json& part) {
   }
   // A later part may end what an earlier one has left.
   if (all.contains("remaining_policies")) {
-    std::erase_if(all["remaining_policies"].get_ref<json::array_t&>(), [&](const json& id) {
-      return std::find(policies.begin(), policies.end(), id) != policies.end();
-    });
+    std::erase_if(all["remaining_policies"].get_ref<json::array_t&>(),
+                  [&](const json& id) { return std::ranges::contains(policies, id); });
   }
   for (const char* const name : {"claims_after_end", "remaining_policies", "restored_cover",
                                  "premiums_returned", "lost_cover"}) {

@@ -395,7 +395,7 @@ Result<std::string> ApiClient::send_file(const std::string& target, const std::s
   if (const std::size_t at = next.find("accept="); at != std::string::npos) {
     next.replace(at, next.find('&', at) - at, "accept=" + *fingerprint);
   } else {
-    next += (next.find('?') == std::string::npos ? "?accept=" : "&accept=") + *fingerprint;
+    next += (next.contains('?') ? "&accept=" : "?accept=") + *fingerprint;
   }
   return send_file(next, file, content_type, headers);
 }
@@ -424,7 +424,7 @@ Result<json> ApiClient::request_json(const std::string& method, const std::strin
 
 Result<json> ApiClient::request_list(const std::string& target, const char* rows) {
   TRY(json out, request_json("GET", target));
-  const char* const joint = target.find('?') == std::string::npos ? "?" : "&";
+  const char* const joint = target.contains('?') ? "&" : "?";
   while (!out["next"].is_null() && out[rows].size() < kRowsMax) {
     const json& next = out["next"];
     const std::string after = next.is_string() ? next.get<std::string>() : next.dump();

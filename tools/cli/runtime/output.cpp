@@ -79,7 +79,7 @@ Result<std::uint64_t> parse_time(const std::string& text) {
 Result<std::uint64_t> parse_end_time(const std::string& text) {
   TRY(const fhir::FhirTime parsed, read_time(text));
   if (parsed.precision == fhir::Precision::day) return parsed.at.value + kDayMs;
-  const bool has_fraction = text.find('.') != std::string::npos;
+  const bool has_fraction = text.contains('.');
   return parsed.at.value + (has_fraction ? 0 : 1'000);
 }
 

@@ -9,9 +9,7 @@ std::optional<std::string> advice_on_removed_name(const std::vector<std::string_
   for (const std::string_view one : arguments) {
     line.append(one.substr(0, one.find('='))).append(" ");
   }
-  const auto has = [&](const std::string& words) {
-    return line.find(" " + words + " ") != std::string::npos;
-  };
+  const auto has = [&](const std::string& words) { return line.contains(" " + words + " "); };
   const std::string table(removed_names_table());
   const std::regex row(R"(\n([a-z -]+) \| (without )?(--\S+) \| (.+))");
   for (std::sregex_iterator one(table.begin(), table.end(), row), end; one != end; ++one) {

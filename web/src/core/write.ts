@@ -65,7 +65,7 @@ export class Writer extends Store<State> {
 
   /** Repeats exactly the stopped request, and only for the facts that the user has accepted. */
   async #postOrAsk(call: Call): Promise<string> {
-    for (let next = call; ; ) {
+    for (let next = call; ;) {
       try {
         return await this.#post(next);
       } catch (error) {

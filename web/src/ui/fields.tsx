@@ -36,7 +36,7 @@ type TextFieldProps = Labelled &
   Valued<string> &
   InputProps & { type?: 'text' | 'password' | 'date' | 'month' | 'number'; focus?: boolean };
 
-export function TextField({ label, hint, error, onChange, focus, ...input }: TextFieldProps) {
+export function TextField({ label, hint, error, onChange, focus, type, ...input }: TextFieldProps) {
   return (
     <Field label={label} hint={hint} error={error}>
       {(control) => (
@@ -45,6 +45,8 @@ export function TextField({ label, hint, error, onChange, focus, ...input }: Tex
           spellcheck={false}
           {...control}
           {...input}
+          // Preact's types take one kind of input, and no union of kinds.
+          type={type as 'text'}
           ref={focus ? takeFocus : undefined}
           onInput={(event) => onChange(event.currentTarget.value)}
         />

@@ -16,7 +16,7 @@ type ListProps<T> = {
   empty: ComponentChildren;
 };
 
-function useNearScreen(ref: RefObject<HTMLElement>, onChange: (isNear: boolean) => void, inputs: unknown[]) {
+function useNearScreen(ref: RefObject<HTMLElement | null>, onChange: (isNear: boolean) => void, inputs: unknown[]) {
   useEffect(() => {
     if (!ref.current) return;
     const options = { root: ref.current.closest('.scrolls, dialog'), rootMargin: '800px' };

@@ -28,7 +28,9 @@ let lastNumber = 0;
 /** A method of Network in tests/e2e/support/network.py, or `folder.module.function` of tests/e2e, which gets the network first. */
 async function call(name: string, ...values: unknown[]): Promise<Json> {
   socket.write(`${JSON.stringify([name, values])}\n`);
-  const { result, error } = JSON.parse((await answers.next()).value);
+  const answer = await answers.next();
+  if (answer.done) throw new Error(`the network ended during ${name}`);
+  const { result, error } = JSON.parse(answer.value);
   if (error) throw new Error(error);
   return result;
 }

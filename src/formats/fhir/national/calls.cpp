@@ -194,8 +194,7 @@ std::span<const JsonNode> rows_of(const JsonNode* node) {
 }
 
 bool has_national_calls(std::string_view text) {
-  return text.find("\"resourceType\"") == std::string_view::npos &&
-         text.find("\"infno\"") != std::string_view::npos;
+  return !text.contains("\"resourceType\"") && text.contains("\"infno\"");
 }
 
 Result<JsonNode> parse_national_calls(std::string_view text) {

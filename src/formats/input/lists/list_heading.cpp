@@ -26,7 +26,7 @@ std::string without_dates(std::string_view cell) {
   };
   const auto is_between = [&] {
     constexpr std::string_view kBetween = "-/.";
-    return at < cell.size() && kBetween.find(cell[at++]) != std::string_view::npos;
+    return at < cell.size() && kBetween.contains(cell[at++]);
   };
   while (at < cell.size()) {
     const std::size_t begin = at;

@@ -156,7 +156,7 @@ Says values_in_text(std::string_view text) {
       break;
     }
   }
-  return whole.find("TOTAL") == std::string::npos ? out : out | says::kTotal;
+  return whole.contains("TOTAL") ? out | says::kTotal : out;
 }
 
 bool has_note_in_brackets(std::string_view cell) { return !parts_of_cell(cell).note.empty(); }

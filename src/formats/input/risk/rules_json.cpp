@@ -95,7 +95,7 @@ Result<risk::ItemSet> read_item_set(StrictObject& object, std::string_view key) 
   }
   for (const std::string& name : out.names) {
     for (const std::string& removed : out.not_names) {
-      if (name.find(removed) == std::string::npos) continue;
+      if (!name.contains(removed)) continue;
       return rule_mistake(
           object, key,
           fmt::format(

@@ -190,9 +190,7 @@ void drop_doubled_questions(std::vector<AskedQuestion>& all) {
 }  // namespace
 
 std::string number_asked_about(const std::string& about) {
-  const auto is_hex = [](char one, std::string_view digits) {
-    return digits.find(one) != std::string_view::npos;
-  };
+  const auto is_hex = [](char one, std::string_view digits) { return digits.contains(one); };
   const bool has_id = std::search_n(about.begin(), about.end(), int{2 * Hash::kSize},
                                     std::string_view("0123456789abcdef"), is_hex) != about.end();
   const bool has_digit = about.find_first_of("0123456789") != std::string::npos;

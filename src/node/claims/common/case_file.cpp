@@ -318,7 +318,7 @@ contracts::ClaimPayload supplemented_bill(const CaseFile& file) {
   const std::vector<std::uint32_t> unusable =
       contracts::assemble(file.input({}, {}, std::nullopt)).unusable;
   for (std::uint32_t i = 0; i < file.supplements.size(); ++i) {
-    if (std::find(unusable.begin(), unusable.end(), i) != unusable.end()) continue;
+    if (std::ranges::contains(unusable, i)) continue;
     const contracts::BillSupplement& supplement = file.supplements[i];
     for (const contracts::ItemClass& set : supplement.item_classes) {
       if (set.item < out.items.size()) out.items[set.item].catalogue_class = set.catalogue_class;

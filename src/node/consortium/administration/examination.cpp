@@ -109,8 +109,7 @@ bool is_key_refused(const json& status) {
   const auto answers = [](const json& peer) { return peer.value("connected", false); };
   const auto refuses = [](const json& peer) {
     const std::string problem = exact_text_at(peer, "problem");
-    return problem.find("handshake failure") != std::string::npos ||
-           problem.find("certificate verify failed") != std::string::npos;
+    return problem.contains("handshake failure") || problem.contains("certificate verify failed");
   };
   return std::none_of(peers.begin(), peers.end(), answers) &&
          std::count_if(peers.begin(), peers.end(), refuses) > 1;

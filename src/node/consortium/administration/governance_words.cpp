@@ -123,7 +123,7 @@ Words standing_words(contracts::Standing standing) {
 
 bool is_of_kind(const json& institution, const char* kind) {
   const json kinds = institution.value("kinds", json::array());
-  return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
+  return std::ranges::contains(kinds, kind);
 }
 
 bool has_regulator_after(const GovernanceChanges& changes, const GovernanceView& view) {

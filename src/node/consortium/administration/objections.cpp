@@ -29,8 +29,7 @@ Result<void> check_one_successor(const contracts::GovernanceChanges& changes,
     for (const PublicKey& successor : view.successors(*one.replaces)) {
       // A late vote finds the proposal's own node here; the chain then says that it is closed.
       if (successor == one.node.consensus_key) continue;
-      if (std::ranges::find(changes.nodes_removed, successor) != changes.nodes_removed.end())
-        continue;
+      if (std::ranges::contains(changes.nodes_removed, successor)) continue;
       return fail(
           Errc::bad_argument,
           fmt::format("node {0} takes this validator's place already, and both new nodes "
@@ -151,7 +150,7 @@ std::optional<Objection> objection_to_suspension(const json& answer, const Membe
                 program)};
     }
     const json& roles = row["roles"];
-    if (std::find(roles.begin(), roles.end(), "security_admin") == roles.end()) continue;
+    if (!std::ranges::contains(roles, "security_admin")) continue;
     is_administrator = is_administrator || is_meant;
     if (!is_meant && row.value("valid", false)) {
       last_ms = std::max(last_ms, number_at(row, "valid_to_ms"));

@@ -74,8 +74,8 @@ bool never_copied(const std::string& name) {
 
 /// 0 to 2 in the order of copying.
 int turn_of(const std::string& name) {
-  if (std::find(kFirst.begin(), kFirst.end(), name) != kFirst.end()) return 0;
-  return std::find(kLast.begin(), kLast.end(), name) != kLast.end() ? 2 : 1;
+  if (std::ranges::contains(kFirst, name)) return 0;
+  return std::ranges::contains(kLast, name) ? 2 : 1;
 }
 
 bool is_same(const struct stat& a, const struct stat& b) {
@@ -533,7 +533,7 @@ class BackupRun {
     if (options_.inside != nullptr && options_.inside->stopping)
       return fail(Errc::busy, "the node is stopping");
     const std::string name = fs::path(below).filename().string();
-    if (name.find(".new") != std::string::npos) return ok();  // being written (core/file.h)
+    if (name.contains(".new")) return ok();  // being written (core/file.h)
     if (below.find_first_of("\n\r\\") != std::string::npos) {
       return fail(Errc::io_failed, "the name of " + from + " cannot stand in a list of files");
     }

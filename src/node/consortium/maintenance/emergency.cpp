@@ -141,7 +141,7 @@ Result<void> check_block_time(const EmergencyBlock& block, const Chain& chain) {
 Result<void> check_block_content(const EmergencyBlock& block, const Config& config,
                                  const PublicKey& key) {
   const auto& survivors = block.plan.validators;
-  if (!config.data_directory.empty() && std::ranges::find(survivors, key) != survivors.end()) {
+  if (!config.data_directory.empty() && std::ranges::contains(survivors, key)) {
     const AsOwner as_owner(config.data_directory);
     TRY(const auto chain, open_chain(config));
     TRY(check_block_time(block, *chain));

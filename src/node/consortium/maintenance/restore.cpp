@@ -536,7 +536,7 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
     if (!file.path.starts_with(kDataFolder)) continue;
     const std::string below = file.path.substr(kDataFolder.size());
     if (below == kStorageKeyFile || (adds_rows && is_in(below, "local"))) continue;
-    const bool is_single = asked.empty() && below.find('/') == std::string::npos;
+    const bool is_single = asked.empty() && !below.contains('/');
     const bool is_wanted =
         is_single || std::any_of(folders.begin(), folders.end(),
                                  [&](const auto& folder) { return is_in(below, folder); });

@@ -252,7 +252,7 @@ Result<void> BillReader::add_lines(const std::string& name, std::istream& lines)
   std::string line;
   for (std::size_t number = 1; std::getline(source, line); ++number) {
     if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
-    if (!has_bundles) has_bundles = line.find("\"Bundle\"") != std::string::npos;
+    if (!has_bundles) has_bundles = line.contains("\"Bundle\"");
     if (*has_bundles) {
       TRY(add_bundle({name + ", line " + std::to_string(number), line}));
       continue;

@@ -68,7 +68,7 @@ std::optional<net::HttpResponse> ConsolePages::answer(const net::HttpRequest& re
   net::HttpResponse out{.content_type = file.type};
   out.headers = {{"ETag", file.etag}, {"Cache-Control", "no-cache"}, {"Vary", "Accept-Encoding"}};
   const std::string_view cached = net::find_header(request.headers, "if-none-match").value_or("");
-  if (cached.find(file.etag) != std::string_view::npos) {
+  if (cached.contains(file.etag)) {
     out.status = 304;
   } else if (!file.gzip.empty() && accepts_gzip(request)) {
     out.headers.emplace_back("Content-Encoding", "gzip");

@@ -8,10 +8,10 @@ namespace baolian::node {
 
 std::optional<AddressRange> AddressRange::parse(const std::string& text) {
   const std::size_t slash = text.find('/');
-  const bool is_ipv4 = text.find(':') == std::string::npos;
+  const bool is_ipv4 = !text.contains(':');
   const std::string address = std::string(is_ipv4 ? "::ffff:" : "").append(text, 0, slash);
-  if (is_ipv4 && address.find('.') == std::string::npos) return std::nullopt;
-  if (address.find('\0') != std::string::npos) return std::nullopt;
+  if (is_ipv4 && !address.contains('.')) return std::nullopt;
+  if (address.contains('\0')) return std::nullopt;
   AddressRange out;
   if (::inet_pton(AF_INET6, address.c_str(), out.bytes_.data()) != 1) return std::nullopt;
   if (slash == std::string::npos) return out;

@@ -151,7 +151,7 @@ std::string openapi_path(std::string_view rest, json& operation) {
     if (before == "v1") operation["tags"].push_back(segment);
     before = segment == "*" ? name_of_star(before) : segment;
     if (out == "/v1/lab/questions") before = "id";  // audit questions are named by their height
-    if (before == "id" && out.find("{id}") != std::string::npos) before = "number";
+    if (before == "id" && out.contains("{id}")) before = "number";
     out += segment == "*" ? "/{" + before + "}" : "/" + before;
     if (segment != "*") continue;
     operation["parameters"].push_back(

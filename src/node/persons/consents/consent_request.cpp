@@ -134,8 +134,7 @@ Error StaffAction::log_refusal(const Error& error) const {
   constexpr std::array kRefusals = {Errc::rejected,  Errc::not_authorized, Errc::bad_argument,
                                     Errc::not_found, Errc::already_exists, Errc::request_conflict};
   const auto code = refusal_code(error);
-  const bool is_refused =
-      code || std::find(kRefusals.begin(), kRefusals.end(), error.code) != kRefusals.end();
+  const bool is_refused = code || std::ranges::contains(kRefusals, error.code);
   if (!is_refused) return error;  // it may still be carried out
   const std::string reason(code ? contracts::code_name(static_cast<std::uint16_t>(*code))
                                 : errc_name(error.code));

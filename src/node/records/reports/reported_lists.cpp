@@ -145,7 +145,7 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
                       {"institution", id.hex()},
                       {"institution_name", institution_name(services_.state(), id)}};
     json& gaps = answer["left_out"];
-    if (std::find(gaps.begin(), gaps.end(), gap) == gaps.end()) gaps.push_back(gap);
+    if (!std::ranges::contains(gaps, gap)) gaps.push_back(gap);
   }
 }
 

@@ -19,7 +19,7 @@ Error directory_error(std::string text) { return fail(Errc::bad_argument, std::m
 Result<void> check_office_address(const OfficeAddress& office) {
   const auto place = parse_host_port(office.address);
   if (!place || place->port == 0 || place->host == "0.0.0.0" || place->host == "::" ||
-      !ledger::is_one_line(office.address) || office.address.find('/') != std::string::npos) {
+      !ledger::is_one_line(office.address) || office.address.contains('/')) {
     return directory_error("office.address must be the host:port that other regions can reach");
   }
   if (office.key.bytes[0] != static_cast<std::uint8_t>(crypto::Algorithm::ed25519)) {

@@ -166,11 +166,11 @@ Error unsigned_error() { return fail(Errc::not_authorized, "the request is not s
 bool has_readable_type(const ApiRoute& route, const net::HttpRequest& request) {
   const std::string type =
       lower_ascii(net::find_header(request.headers, "content-type").value_or(""));
-  if (route.takes_file && type.find("xml") != std::string::npos) return true;
+  if (route.takes_file && type.contains("xml")) return true;
   if (route.takes_file && route.path.starts_with("/v1/accesses/")) {
     return !type.starts_with("multipart/");
   }
-  return type.empty() || type.find("json") != std::string::npos || type.starts_with("text/plain") ||
+  return type.empty() || type.contains("json") || type.starts_with("text/plain") ||
          type.starts_with(kOctets) || type.starts_with("application/x-www-form-urlencoded");
 }
 
@@ -673,7 +673,7 @@ net::HttpResponse Api::route_response(const ApiRoute& route, Result<std::string>
 net::HttpResponse Api::no_route(const std::vector<std::string>& path) const {
   std::string methods = path == std::vector<std::string>{"v1", "transactions"} ? "POST" : "";
   for (const ApiRoute& route : routes_) {
-    if (!route.has_path(path) || methods.find(route.method) != std::string::npos) {
+    if (!route.has_path(path) || methods.contains(route.method)) {
       continue;
     }
     methods += (methods.empty() ? "" : ", ") + std::string(route.method);

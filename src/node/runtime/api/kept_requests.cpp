@@ -57,7 +57,7 @@ Salt content_of_request(const ApiRoute& route, const ApiCall& call) {
 
 /// What the request changes: "stays/ID" for /v1/stays/ID/leave, "phones" for /v1/phones/remove.
 Salt object_of_request(const ApiRoute& route, const ApiCall& call) {
-  const bool has_id = route.path.find('*') != std::string_view::npos;
+  const bool has_id = route.path.contains('*');
   return keyed_hash_of(call.services, "kept-object",
                        call.path[1] + (has_id ? "/" + call.path[2] : ""));
 }

@@ -355,7 +355,7 @@ Result<HostPort> parse_host_port(std::string_view text) {
   std::string_view host = text.substr(0, colon);
   const bool bracketed = host.starts_with('[') && host.ends_with(']');
   if (bracketed) host = host.substr(1, host.size() - 2);
-  if (host.empty() || (!bracketed && host.find(':') != std::string_view::npos)) {
+  if (host.empty() || (!bracketed && host.contains(':'))) {
     return fail(Errc::config_invalid, "expected host:port; write an IPv6 address in brackets");
   }
   const std::string_view digits = text.substr(colon + 1);

@@ -41,7 +41,7 @@ Result<const ledger::Member*> find_member(const ledger::Institution& institution
                                           const RoleEntry& entry, const PublicKey& key) {
   for (const ledger::Member& member : institution.members) {
     if (member.signing_key != key) continue;
-    if (std::ranges::find(member.roles, entry.role) != member.roles.end()) return &member;
+    if (std::ranges::contains(member.roles, entry.role)) return &member;
     return foreign_entry(entry.name, "a member without this role");
   }
   return foreign_entry(entry.name, "no member of this institution");

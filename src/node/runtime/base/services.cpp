@@ -19,7 +19,7 @@ namespace keys = contracts::keys;
 
 bool is_regulator(const ledger::Institution& institution) {
   const auto& kinds = institution.kinds;
-  return std::find(kinds.begin(), kinds.end(), ledger::InstitutionKind::regulator) != kinds.end();
+  return std::ranges::contains(kinds, ledger::InstitutionKind::regulator);
 }
 
 namespace {

@@ -29,7 +29,7 @@ Result<void> set_votes(std::vector<InstitutionCard>& cards,
                 (count == 0 ? "no card has" : "several cards have") + (" the short name " + name));
   }
   for (InstitutionCard& card : cards) {
-    const bool votes = std::find(voters.begin(), voters.end(), card.short_name) != voters.end();
+    const bool votes = std::ranges::contains(voters, card.short_name);
     for (ledger::Node& node : card.institution.nodes) node.votes = votes;
   }
   return ok();

@@ -141,7 +141,7 @@ Result<void> check_signatures(const InstitutionCard& card) {
 }  // namespace
 
 bool has_kind(const ledger::Institution& institution, InstitutionKind kind) {
-  return std::ranges::find(institution.kinds, kind) != institution.kinds.end();
+  return std::ranges::contains(institution.kinds, kind);
 }
 
 bool is_short_name(std::string_view text) {

@@ -32,7 +32,7 @@ bool is_ip_address(const std::string& host) {
 }
 
 std::string with_port(const std::string& host, std::uint16_t port) {
-  const bool is_ipv6 = host.find(':') != std::string::npos;
+  const bool is_ipv6 = host.contains(':');
   return (is_ipv6 ? "[" + host + "]" : host) + ":" + std::to_string(port);
 }
 

@@ -449,7 +449,7 @@ std::vector<std::string> MeshTransport::warnings() const {
   if (!by.empty()) out.push_back(refusal_text(by));
   for (const auto& [peer, reason] : refused) {
     const Known& one = (*nodes)[peer];
-    const bool is_about_votes = reason.find("its votes are ignored") != std::string::npos;
+    const bool is_about_votes = reason.contains("its votes are ignored");
     if (one.has_left || (is_about_votes && !one.votes)) continue;
     out.push_back("this node refuses that of " + one.name + ": " + reason);
   }

@@ -111,7 +111,7 @@ Result<void> ReceivedVotes::save() {
 Result<void> ReceivedVotes::refuse(const RefusedProcess& process) {
   {
     const std::lock_guard lock(mutex_);
-    if (std::ranges::find(refused_, process) == refused_.end()) {
+    if (!std::ranges::contains(refused_, process)) {
       if (refused_.size() == kRefusedMax) refused_.pop_front();
       refused_.push_back(process);
       is_changed_ = true;
@@ -122,7 +122,7 @@ Result<void> ReceivedVotes::refuse(const RefusedProcess& process) {
 
 bool ReceivedVotes::is_refused(const RefusedProcess& process) const {
   const std::lock_guard lock(mutex_);
-  return std::ranges::find(refused_, process) != refused_.end();
+  return std::ranges::contains(refused_, process);
 }
 
 }  // namespace baolian::node

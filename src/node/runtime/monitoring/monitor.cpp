@@ -64,7 +64,7 @@ std::string removed_by(const ledger::StateReader& state, const PublicKey& node,
     if (!proposal || proposal->outcome != contracts::ProposalOutcome::applied) return false;
     const contracts::GovernanceChanges& changes = proposal->changes;
     const bool is_removed =
-        std::ranges::find(changes.nodes_removed, node) != changes.nodes_removed.end() ||
+        std::ranges::contains(changes.nodes_removed, node) ||
         std::ranges::any_of(changes.standings, [&](const contracts::StandingChange& one) {
           return one.id == institution && one.standing == contracts::Standing::removed;
         });

@@ -47,7 +47,7 @@ bool has_layout(const input::OpenTable& file, const v1::TableLayout& layout,
 
 /// A node gets the choices that the command line has completed, and must not add them again.
 std::string joined_choices(const std::string& saved, const std::string& given) {
-  if (given.find(saved) != std::string::npos) return given;
+  if (given.contains(saved)) return given;
   return given.empty() ? saved : saved + "," + given;
 }
 

@@ -94,7 +94,7 @@ Result<void> add_staff_review(Changes& rows, std::string_view name, BytesView pl
 Result<void> add_question(Changes& rows, std::string_view name, BytesView plain) {
   if (put_as(rows, kAuditQuestions, between(name, "question-", ""), plain)) return ok();
   const auto order = between(name, "order-", "");
-  if (!order || order->find('.') == std::string_view::npos) return unknown_name();
+  if (!order || !order->contains('.')) return unknown_name();
   TRY(const ClaimId claim, ClaimId::from_hex_text(order->substr(0, order->find('.'))));
   TRY(const Bytes time, from_hex(order->substr(order->find('.') + 1)));
   if (time.size() != sizeof(std::uint64_t)) return unknown_name();
@@ -119,7 +119,7 @@ Result<void> add_openings(Changes& rows, std::string_view name, BytesView plain)
 Result<void> add_pending_decision(Changes& rows, std::string_view name, BytesView plain) {
   if (put_as(rows, kSignedProposals, between(name, "signed-", ""), plain)) return ok();
   const auto asked = between(name, "asked-", "");
-  if (!asked || asked->find('-') == std::string_view::npos) return unknown_name();
+  if (!asked || !asked->contains('-')) return unknown_name();
   TRY(const ClaimId claim, ClaimId::from_hex_text(asked->substr(0, asked->find('-'))));
   TRY(const auto number, decimal<std::uint16_t>(asked->substr(asked->find('-') + 1)));
   rows.put_plain(row_key(kAskedReporters, decision_id(claim, number)), to_bytes(plain));

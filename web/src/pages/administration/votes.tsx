@@ -205,7 +205,7 @@ export function Votes({ route }: PageProps) {
     .filter((one) => fits(search, one.reason, one.by_name, one.proposal))
     .sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)) || b.proposed_ms - a.proposed_ms);
   // A proposal that arrives must not take the place of the one that is being read.
-  const shownId = useRef<string>();
+  const shownId = useRef<string | undefined>(undefined);
   const shown = proposals.find((one) => one.proposal === (route.parts[0] ?? shownId.current)) ?? proposals[0];
   shownId.current = shown?.proposal;
   const onProposed = () => {

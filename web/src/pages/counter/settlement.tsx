@@ -166,7 +166,7 @@ function TakePayment({ split, record }: { split: Split; record: RecordReceipt })
 async function lettersOf(client: Client, { claim, insurer_name }: Split['payers'][number]) {
   const letters: string[] = [];
   try {
-    for (let more = 1; more > 0; ) {
+    for (let more = 1; more > 0;) {
       // Each request needs an id of its own: a repeated one gets the same letter.
       const body = { language: language.value, request_id: randomHex(16) };
       const answer = await client.post('/v1/claims/{id}/letter', { path: { id: claim }, body });
