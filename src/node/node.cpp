@@ -333,7 +333,7 @@ Result<void> Node::State::open_api() {
   auto routes = joined(
       {resource_routes(), institution->routes(), console_routes(institution->services(), *feed)});
   routes = with_list_of_routes(joined({routes, token_routes(*tokens, routes)}));
-  TRY(ApiDescription description, describe_routes(routes));
+  ApiDescription description = describe_routes(routes);
   api = std::make_unique<Api>(institution->services(), institution->api_parts(), *transactions,
                               known_certified, fingerprint, std::move(routes),
                               std::move(description), std::bind_front(&Tokens::admit, &*tokens),

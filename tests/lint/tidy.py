@@ -63,7 +63,9 @@ LIBRARIES = {
     "intel-ipsec-mb": ["crypto"],
     "openssl/": ["crypto", "net"],
     "rocksdb/": ["ledger"],
-    "boost/": ["net", "tools"],  # tools: the bench makes connections slow
+    "boost/preprocessor/": ["node"],
+    "boost/beast": ["net"],
+    "boost/asio": ["net", "tools"],  # tools: the bench makes connections slow
     "nlohmann/": ["ledger", "replica", "fhir", "input", "node", "tools"],
     "CLI/": ["tools"],
     "toml++/": ["node"],

@@ -113,27 +113,14 @@ struct ErasureOfRecord {
   };
 };
 
-struct ErasureList {
-  std::vector<ErasureOfRecord> records{};
-  std::vector<ErasureGap> left_out{};
-  std::uint64_t drafts = 0;
+RECORD(ErasureList,
+    (std::vector<ErasureOfRecord>, records, "source documents follow their bill"),
+    (std::vector<ErasureGap>, left_out, "what the list may lack"),
+    (std::uint64_t, drafts, "the person's bills that this node keeps for its counter"));
 
-  FIELDS(ErasureList){
-      FIELD(records, kAnyLength, "source documents follow their bill"),
-      FIELD(left_out, kAnyLength, "what the list may lack"),
-      FIELD(drafts, "the person's bills that this node keeps for its counter"),
-  };
-};
-
-struct HeldDestruction {
-  RecordId record{};
-  std::string doubt{};
-
-  FIELDS(HeldDestruction){
-      FIELD(record, "an erased record"),
-      FIELD(doubt, kAnyLength, "other_person, still_needed, other_reports or other_nodes"),
-  };
-};
+RECORD(HeldDestruction,
+    (RecordId, record, "an erased record"),
+    (std::string, doubt, "other_person, still_needed, other_reports or other_nodes"));
 
 struct EraseRecords {
   static constexpr Route kRoute{
@@ -142,33 +129,20 @@ struct EraseRecords {
       .summary = "Checks, takes or cancels a person's request for the erasure of records.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer};
-  struct In {
-    std::optional<PersonInput> person = {};
-    std::string form = {};
-    std::optional<std::vector<RecordId>> records = {};
-    bool check = false;
-    bool cancel = false;
-    std::string confirm_destruction = {};
-    bool only_drafts = false;
-    FIELDS(In){
-        INPUT(person, "whose records; only confirm_destruction needs none"),
-        INPUT(form, "number of the signed form; a request needs it", .max = 128),
-        INPUT(records, "only these; without it, the drafts and all that are not doubtful"),
-        INPUT(check, "only list the records"),
-        INPUT(cancel, "drop the tasks that are not done"),
-        INPUT(confirm_destruction, "the doubt about `records` that the caller has decided",
-              .max = 32),
-        INPUT(only_drafts, "delete the drafts, and ask for no record"),
-    };
-  };
-  struct Out {
-    ErasureList list{};
-    std::uint64_t changed = 0;
-    std::uint64_t deleted_drafts = 0;
-    FIELDS(Out){INLINE_FIELDS(list),
-                FIELD(changed, "tasks that were stored, cancelled or confirmed"),
-                FIELD(deleted_drafts, "by this request")};
-  };
+  RECORD(In,
+      (std::optional<PersonInput>, person, "whose records; only confirm_destruction needs none"),
+      (std::string, form, "number of the signed form; a request needs it", .max = 128),
+      (std::optional<std::vector<RecordId>>, records,
+       "only these; without it, the drafts and all that are not doubtful"),
+      (bool, check, "only list the records"),
+      (bool, cancel, "drop the tasks that are not done"),
+      (std::string, confirm_destruction, "the doubt about `records` that the caller has decided",
+       .max = 32),
+      (bool, only_drafts, "delete the drafts, and ask for no record"));
+  RECORD(Out,
+      (Inline<ErasureList>, list, ""),
+      (std::uint64_t, changed, "tasks that were stored, cancelled or confirmed"),
+      (std::uint64_t, deleted_drafts, "by this request"));
 };
 
 struct AuditErasure {
@@ -179,25 +153,15 @@ struct AuditErasure {
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
       .in_upgrade_mode = true};
-  struct In {
-    std::optional<PersonInput> person = {};
-    std::optional<RecordId> after = {};
-    bool only_held = false;
-    FIELDS(In){
-        INPUT(person, "whose records"),
-        INPUT(after, "without a person: `next` of the previous page"),
-        INPUT(only_held, "without a person: answer only `held`"),
-    };
-  };
-  struct Out {
-    ErasureList list{};
-    std::optional<RecordId> next{};
-    std::vector<HeldDestruction> held{};
-    FIELDS(Out){
-        INLINE_FIELDS(list), FIELD(next, "the list goes on, also after an empty page"),
-        FIELD(held, kAnyLength,
-              "first page without a person: destructions that wait for a data officer here")};
-  };
+  RECORD(In,
+      (std::optional<PersonInput>, person, "whose records"),
+      (std::optional<RecordId>, after, "without a person: `next` of the previous page"),
+      (bool, only_held, "without a person: answer only `held`"));
+  RECORD(Out,
+      (Inline<ErasureList>, list, ""),
+      (std::optional<RecordId>, next, "the list goes on, also after an empty page"),
+      (std::vector<HeldDestruction>, held,
+       "first page without a person: destructions that wait for a data officer here"));
 };
 
 }  // namespace baolian::node::v1

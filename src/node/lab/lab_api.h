@@ -53,55 +53,29 @@ struct LabQuestion {
   };
 };
 
-struct LabYear {
-  std::uint64_t year = 0;
-  std::uint64_t spent_hundredths = 0;
-  std::uint64_t left_hundredths = 0;
+RECORD(LabYear,
+    (std::uint64_t, year, "of the bills"),
+    (std::uint64_t, spent_hundredths, "with the unknown files"),
+    (std::uint64_t, left_hundredths, "of the budget"));
 
-  FIELDS(LabYear){FIELD(year, "of the bills"), FIELD(spent_hundredths, "with the unknown files"),
-                  FIELD(left_hundredths, "of the budget")};
-};
+RECORD(LabBureau,
+    (InstitutionId, bureau, "its id"),
+    (std::string, name, "its name"),
+    (std::uint32_t, budget_hundredths, "of each year"),
+    (std::uint64_t, unknown_files, "its files that this node lacks; each costs 200 in every year"),
+    (std::vector<LabYear>, years, "the last year, and each one with an answer"));
 
-struct LabBureau {
-  InstitutionId bureau{};
-  std::string name{};
-  std::uint32_t budget_hundredths = 0;
-  std::uint64_t unknown_files = 0;
-  std::vector<LabYear> years{};
+RECORD(LabDimension,
+    (lab::Dimension, dimension, "a value of 'by'"),
+    (lab::Label, title, "for people"),
+    (std::uint64_t, cells, "county has one more for each name"),
+    (bool, is_sum, "a question has at most one of these"),
+    (bool, allows_fine, "the noise fine; 'only' never allows it"));
 
-  FIELDS(LabBureau){
-      FIELD(bureau, "its id"),
-      FIELD(name, kAnyLength, "its name"),
-      FIELD(budget_hundredths, "of each year"),
-      FIELD(unknown_files, "its files that this node lacks; each costs 200 in every year"),
-      FIELD(years, kAnyLength, "the last year, and each one with an answer"),
-  };
-};
-
-struct LabDimension {
-  lab::Dimension dimension{};
-  lab::Label title{};
-  std::uint64_t cells = 0;
-  bool is_sum = false;
-  bool allows_fine = false;
-
-  FIELDS(LabDimension){
-      FIELD(dimension, "a value of 'by'"),
-      FIELD(title, "for people"),
-      FIELD(cells, "county has one more for each name"),
-      FIELD(is_sum, "a question has at most one of these"),
-      FIELD(allows_fine, "the noise fine; 'only' never allows it"),
-  };
-};
-
-struct LabNoise {
-  lab::Noise noise{};
-  std::uint32_t cost_hundredths = 0;
-  std::uint32_t deviation_hundredths = 0;
-
-  FIELDS(LabNoise){FIELD(noise, "its name"), FIELD(cost_hundredths, "of one answer"),
-                   FIELD(deviation_hundredths, "standard deviation of one count")};
-};
+RECORD(LabNoise,
+    (lab::Noise, noise, "its name"),
+    (std::uint32_t, cost_hundredths, "of one answer"),
+    (std::uint32_t, deviation_hundredths, "standard deviation of one count"));
 
 struct LabAllowed {
   std::uint64_t first_year = lab::kFirstYear;
@@ -130,24 +104,13 @@ struct ListLabQuestions {
       .summary = "The laboratory's questions, its budgets and the allowed choices.",
       .roles = kAnyMember,
       .retry = Retry::runs_again};
-  struct In {
-    std::optional<std::uint64_t> year = {};
-    FIELDS(In){INPUT(year, "only questions about this year")};
-  };
-  struct Out {
-    std::vector<LabQuestion> questions{};
-    std::uint64_t left_out = 0;
-    std::vector<LabBureau> bureaus{};
-    LabAllowed allowed{};
-    bool may_ask = false;
-    FIELDS(Out){
-        FIELD(questions, kAnyLength, "the newest first"),
-        FIELD(left_out, "questions beyond 20 open and 20 ended ones of an institution"),
-        FIELD(bureaus, kAnyLength, "with their budgets"),
-        FIELD(allowed, "the choices of a question"),
-        FIELD(may_ask, "by the caller's roles and the institution"),
-    };
-  };
+  RECORD(In, (std::optional<std::uint64_t>, year, "only questions about this year"));
+  RECORD(Out,
+      (std::vector<LabQuestion>, questions, "the newest first"),
+      (std::uint64_t, left_out, "questions beyond 20 open and 20 ended ones of an institution"),
+      (std::vector<LabBureau>, bureaus, "with their budgets"),
+      (LabAllowed, allowed, "the choices of a question"),
+      (bool, may_ask, "by the caller's roles and the institution"));
 };
 
 struct AskLab {
@@ -157,21 +120,13 @@ struct AskLab {
       .summary = "Asks a bureau how many persons are in each cell of a table.",
       .roles = {Role::data_officer, Role::claims_adjuster},
       .retry = Retry::by_operation};
-  struct In {
-    lab::Question choices = {};
-    bool again = false;
-    FIELDS(In){INLINE_INPUTS(choices), INPUT(again, "also if the same is open or answered")};
-  };
-  struct Out {
-    LabQuestion question{};
-    bool is_new = false;
-    std::uint64_t left_hundredths = 0;
-    FIELDS(Out){
-        INLINE_FIELDS(question),
-        FIELD(is_new, "false: this is an earlier question with the same choices"),
-        FIELD(left_hundredths, "of the year's budget"),
-    };
-  };
+  RECORD(In,
+      (Inline<lab::Question>, choices, ""),
+      (bool, again, "also if the same is open or answered"));
+  RECORD(Out,
+      (Inline<LabQuestion>, question, ""),
+      (bool, is_new, "false: this is an earlier question with the same choices"),
+      (std::uint64_t, left_hundredths, "of the year's budget"));
 };
 
 struct ShowLabQuestion {
@@ -180,31 +135,19 @@ struct ShowLabQuestion {
                                 .summary = "A question, and its answer as table, chart and bills.",
                                 .roles = kAnyMember,
                                 .retry = Retry::runs_again};
-  struct In {
-    std::string question = {};
-    std::optional<contracts::Language> language = {};
-    lab::ChartChoices chart = {};
-    FIELDS(In){INPUT(question, "its id, or the first digits", .place = Place::path),
-               INPUT(language, "adds csv and chart_svg"), INLINE_INPUTS(chart)};
-  };
-  struct Out {
-    LabQuestion question{};
-    std::vector<lab::Label> doubts{};
-    std::optional<Hash> fingerprint{};
-    std::optional<lab::AnswerTable> table{};
-    std::optional<lab::AnswerBills> bills{};
-    std::optional<std::string> csv{};
-    std::optional<std::string> chart_svg{};
-    FIELDS(Out){
-        INLINE_FIELDS(question),
-        FIELD(doubts, kAnyLength, "what an approval must accept; only if the caller can approve"),
-        FIELD(fingerprint, "of the doubts, for `accept`; null without any"),
-        FIELD(table, "if it is answered"),
-        FIELD(bills, "of an answer by one amount, with or without age"),
-        OMITTED_FIELD(csv, "the table as a file"),
-        OMITTED_FIELD(chart_svg, "the chart as a file"),
-    };
-  };
+  RECORD(In,
+      (std::string, question, "its id, or the first digits", .place = Place::path),
+      (std::optional<contracts::Language>, language, "adds csv and chart_svg"),
+      (Inline<lab::ChartChoices>, chart, ""));
+  RECORD(Out,
+      (Inline<LabQuestion>, question, ""),
+      (std::vector<lab::Label>, doubts,
+       "what an approval must accept; only if the caller can approve"),
+      (std::optional<Hash>, fingerprint, "of the doubts, for `accept`; null without any"),
+      (std::optional<lab::AnswerTable>, table, "if it is answered"),
+      (std::optional<lab::AnswerBills>, bills, "of an answer by one amount, with or without age"),
+      (Omitted<std::string>, csv, "the table as a file"),
+      (Omitted<std::string>, chart_svg, "the chart as a file"));
 };
 
 struct ApproveLabQuestion {
@@ -230,12 +173,9 @@ struct ApproveLabQuestion {
         INPUT(class_c, "control total: the year's sum in the accounts, in yuan", .max = 64),
     };
   };
-  struct Out {
-    CatalogId question{};
-    lab::Question choices{};
-    FIELDS(Out){FIELD(question, "its id; the question shows the progress"),
-                FIELD(choices, "what is asked")};
-  };
+  RECORD(Out,
+      (CatalogId, question, "its id; the question shows the progress"),
+      (lab::Question, choices, "what is asked"));
 };
 
 }  // namespace baolian::node::v1

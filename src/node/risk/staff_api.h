@@ -15,28 +15,15 @@ struct RunRiskRules {
       .roles = {Role::compliance},
       .retry = Retry::runs_again,
   };
-  struct In {
-    FIELDS(In){};
-  };
-  struct Out {
-    std::uint64_t accesses = 0;
-    std::uint64_t forms = 0;
-    std::uint64_t opened = 0;
-    std::uint64_t changed = 0;
-    std::uint64_t closed = 0;
-    bool has_visits = false;
-    std::vector<std::string> days_without_blocks{};
-
-    FIELDS(Out){
-        FIELD(accesses, "of the days that were checked"),
-        FIELD(forms, "of these days"),
-        FIELD(opened, "new flags"),
-        FIELD(changed, "open flags that name other accesses now"),
-        FIELD(closed, "flags whose rule finds nothing any more"),
-        FIELD(has_visits, "false: rules of the kind no_visit did not run"),
-        FIELD(days_without_blocks, kAnyLength, "their check is incomplete"),
-    };
-  };
+  using In = NoInputs;
+  RECORD(Out,
+      (std::uint64_t, accesses, "of the days that were checked"),
+      (std::uint64_t, forms, "of these days"),
+      (std::uint64_t, opened, "new flags"),
+      (std::uint64_t, changed, "open flags that name other accesses now"),
+      (std::uint64_t, closed, "flags whose rule finds nothing any more"),
+      (bool, has_visits, "false: rules of the kind no_visit did not run"),
+      (std::vector<std::string>, days_without_blocks, "their check is incomplete"));
 };
 
 struct TakeVisits {
@@ -69,25 +56,14 @@ struct TakeVisits {
         INPUT(unreadable_file, "answer with a file of the unreadable lines"),
     };
   };
-  struct Out {
-    std::uint64_t visits = 0;
-    std::uint64_t without_number = 0;
-    std::uint64_t unreadable = 0;
-    std::vector<std::string> notes{};
-    std::vector<std::string> left_out{};
-    std::vector<access_log::RejectedLine> unreadable_lines{};
-    std::string unreadable_base64{};
-
-    FIELDS(Out){
-        FIELD(visits, "lines that were stored"),
-        FIELD(without_number, "lines that name no person"),
-        FIELD(unreadable, "lines that were not taken"),
-        FIELD(notes, kAnyLength, "what was assumed, and the first unreadable lines"),
-        FIELD(left_out, kAnyLength, "sheets, rows and columns"),
-        FIELD(unreadable_lines, kAnyLength, "the first 10,000"),
-        FIELD(unreadable_base64, kAnyLength, "a file of these; empty unless it was asked for"),
-    };
-  };
+  RECORD(Out,
+      (std::uint64_t, visits, "lines that were stored"),
+      (std::uint64_t, without_number, "lines that name no person"),
+      (std::uint64_t, unreadable, "lines that were not taken"),
+      (std::vector<std::string>, notes, "what was assumed, and the first unreadable lines"),
+      (std::vector<std::string>, left_out, "sheets, rows and columns"),
+      (std::vector<access_log::RejectedLine>, unreadable_lines, "the first 10,000"),
+      (std::string, unreadable_base64, "a file of these; empty unless it was asked for"));
 };
 
 }  // namespace baolian::node::v1

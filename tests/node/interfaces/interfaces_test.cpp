@@ -1,15 +1,42 @@
 #include "node/interfaces/systems/address_range.h"
-#include "node/interfaces/systems/answer_shape.h"
+#include "node/interfaces/systems/misfits.h"
+#include "node/runtime/api/json_schema.h"
 #include "support/catch.h"
 
 namespace baolian::node {
 
+namespace {
+
+RECORD(TestRow,
+    (std::string, id, ""),
+    (v1::OneOf<"open|paid">, state, ""));
+using NamedTestRow = v1::Named<"Row", TestRow>;
+RECORD(TestPage,
+    (std::vector<NamedTestRow>, rows, ""),
+    (v1::Inline<std::optional<TestRow>>, first, ""),
+    (std::optional<std::int64_t>, next, ""),
+    (v1::Omitted<v1::Map<std::int64_t>>, sums, ""),
+    (v1::Omitted<std::optional<std::string>>, class_, ""));
+
+}  // namespace
+
+TEST_CASE("the declared type of a member decides how it is written") {
+  CHECK(api::answer_json(TestPage{}).dump() == R"({"next":null,"rows":[]})");
+  TestPage page{.first = TestRow{"a", "open"}, .next = -1, .sums = v1::Map<std::int64_t>{{"x", 1}}};
+  CHECK(api::answer_json(page).dump() ==
+        R"({"id":"a","next":-1,"rows":[],"state":"open","sums":{"x":1}})");
+  TestPage read;
+  api::read_json(api::answer_json(page), read);
+  CHECK(read == page);
+  page.class_.emplace();
+  CHECK(api::answer_json(page).at("class").is_null());
+}
+
 TEST_CASE("each misfit of an answer names its route and its member") {
-  const auto schemas = Schemas::read({{"A", "rows:[Row] ...Row? next:int|null sums?:{*:int}"},
-                                      {"B", "row:Row={id state:'open'|'paid'}"}});
-  REQUIRE(schemas.has_value());
+  nlohmann::json by_name;
+  const nlohmann::json schema = api::schema_of<TestPage>(by_name);
   const auto of = [&](const char* text) {
-    return schemas->misfits("A", nlohmann::json::parse(text));
+    return misfits(schema, by_name, nlohmann::json::parse(text), "A: answer");
   };
   CHECK(of(R"({"rows": [{"id": "a", "state": "paid"}], "next": null})").empty());
   CHECK(of(R"({"rows": [], "id": "a", "next": -1, "sums": {"x": 1}})").empty());
@@ -19,14 +46,6 @@ TEST_CASE("each misfit of an answer names its route and its member") {
       "A: answer.more is not declared"};
   CHECK(of(R"({"rows": [{"state": "x"}], "next": 0.5, "sums": {"x": null}, "more": 1})") ==
         expected);
-}
-
-TEST_CASE("a mistake in the declaration of an answer is refused") {
-  for (const char* text :
-       {"a:", "a:Row", "a:[int", "a:{b", "a:'b", "a, b", "...", "a:A={...A}", "a:A=int b:A=text"}) {
-    CAPTURE(text);
-    CHECK(!Schemas::read({{"A", text}}).has_value());
-  }
 }
 
 TEST_CASE("a range of addresses ends at its last bit") {

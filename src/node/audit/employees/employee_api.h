@@ -9,22 +9,15 @@
 
 namespace baolian::node::v1 {
 
-struct EmployeeInput {
-  std::string employee = {};
-  std::optional<InstitutionId> institution = {};
-  std::uint64_t from_ms = 0;
-  std::optional<std::uint64_t> to_ms = {};
-  std::uint64_t after = 0;
-
-  FIELDS(EmployeeInput){
-      INPUT(employee, "8 or more digits of a member id or reader code; of own staff also the name",
-            .is_required = true, .max = 256),
-      INPUT(institution, "the employer; needed for a reader code that no list of staff here has"),
-      INPUT(from_ms, "start of the period"),
-      INPUT(to_ms, "its end, not included"),
-      INPUT(after, "`next` of the previous page"),
-  };
-};
+RECORD(EmployeeInput,
+    (std::string, employee,
+     "8 or more digits of a member id or reader code; of own staff also the name",
+     .is_required = true, .max = 256),
+    (std::optional<InstitutionId>, institution,
+     "the employer; needed for a reader code that no list of staff here has"),
+    (std::uint64_t, from_ms, "start of the period"),
+    (std::optional<std::uint64_t>, to_ms, "its end, not included"),
+    (std::uint64_t, after, "`next` of the previous page"));
 
 struct Employee {
   static constexpr std::string_view kSchema = "Employee";
@@ -153,12 +146,9 @@ struct AttestedByEmployee {
       .in_upgrade_mode = true,
   };
   using In = EmployeeInput;
-  struct Out {
-    EmployeePage page{};
-    std::vector<ActForPerson> acts{};
-
-    FIELDS(Out){INLINE_FIELDS(page), FIELD(acts, kAnyLength, "one for each consent")};
-  };
+  RECORD(Out,
+      (Inline<EmployeePage>, page, ""),
+      (std::vector<ActForPerson>, acts, "one for each consent"));
 };
 
 struct WhoActed {
@@ -170,11 +160,8 @@ struct WhoActed {
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
   };
-  struct In {
-    std::string id = {};
-
-    FIELDS(In){INPUT(id, "of the consent or claim, or its first 8 digits", .place = Place::path)};
-  };
+  RECORD(In,
+      (std::string, id, "of the consent or claim, or its first 8 digits", .place = Place::path));
   struct Out {
     std::vector<ActForPerson> acts{};
     nlohmann::json left_out = nlohmann::json::array();

@@ -70,17 +70,10 @@ struct ListJournal {
         INPUT(to_ms, "only entries before this time"),
     };
   };
-  struct Out {
-    std::vector<JournalRow> entries = {};
-    std::optional<std::string> next = {};
-    std::string currency = {};
-
-    FIELDS(Out){
-        FIELD(entries, kAnyLength, "one page"),
-        FIELD(next, kAnyLength, "for `after`; null on the last page"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<JournalRow>, entries, "one page"),
+      (std::optional<std::string>, next, "for `after`; null on the last page"),
+      (std::string, currency, "ISO 4217"));
 };
 
 }  // namespace baolian::node::v1

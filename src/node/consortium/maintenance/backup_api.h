@@ -7,21 +7,12 @@
 
 namespace baolian::node::v1 {
 
-struct BackupState {
-  std::string folder = {};
-  bool running = false;
-  std::string made = {};
-  std::string failure_code = {};
-  std::string failure = {};
-
-  FIELDS(BackupState){
-      FIELD(folder, kAnyLength, "the option backup_folder; empty if it is not set"),
-      FIELD(running, "a backup is being written"),
-      FIELD(made, kAnyLength, "its path, if the last run since the node's start succeeded"),
-      FIELD(failure_code, kAnyLength, "the error code, if that run failed"),
-      FIELD(failure, kAnyLength, "the message of that error"),
-  };
-};
+RECORD(BackupState,
+    (std::string, folder, "the option backup_folder; empty if it is not set"),
+    (bool, running, "a backup is being written"),
+    (std::string, made, "its path, if the last run since the node's start succeeded"),
+    (std::string, failure_code, "the error code, if that run failed"),
+    (std::string, failure, "the message of that error"));
 
 struct ShowBackupRun {
   static constexpr Route kRoute{
@@ -31,9 +22,7 @@ struct ShowBackupRun {
       .roles = {Role::system_admin, Role::security_admin, Role::audit_admin},
       .retry = Retry::runs_again,
       .in_upgrade_mode = true};
-  struct In {
-    FIELDS(In){};
-  };
+  using In = NoInputs;
   using Out = BackupState;
 };
 
@@ -45,9 +34,7 @@ struct StartBackup {
       .roles = {Role::system_admin, Role::security_admin},
       .retry = Retry::kept_answer,
       .in_upgrade_mode = true};
-  struct In {
-    FIELDS(In){};
-  };
+  using In = NoInputs;
   using Out = BackupState;
 };
 

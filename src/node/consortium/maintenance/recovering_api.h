@@ -18,11 +18,7 @@ struct ResumeNode {
 
     FIELDS(In){ACCEPT_INPUT};
   };
-  struct Out {
-    bool was_paused = false;
-
-    FIELDS(Out){FIELD(was_paused, "false: the node was not recovering")};
-  };
+  RECORD(Out, (bool, was_paused, "false: the node was not recovering"));
 };
 
 struct ResumePayments {

@@ -6,15 +6,9 @@
 
 namespace baolian::node::v1 {
 
-struct DeathInput {
-  PersonInput person = {};
-  std::string died_on = {};
-
-  FIELDS(DeathInput){
-      INPUT(person, "who has died, or is alive", .is_required = true),
-      INPUT(died_on, "a date, or `alive`", .is_required = true),
-  };
-};
+RECORD(DeathInput,
+    (PersonInput, person, "who has died, or is alive", .is_required = true),
+    (std::string, died_on, "a date, or `alive`", .is_required = true));
 
 struct EnterDeaths {
   static constexpr std::size_t kLinesMax = 1'000;
@@ -37,34 +31,20 @@ struct EnterDeaths {
         ACCEPT_INPUT,
     };
   };
-  struct Out {
-    std::uint64_t entered = 0;
-    std::uint64_t unchanged = 0;
-    std::vector<std::string> tasks = {};
-    std::vector<RefusedLine> refused = {};
-
-    FIELDS(Out){
-        FIELD(entered, "new and changed entries"),
-        FIELD(unchanged, "lines that the register had"),
-        FIELD(tasks, kAnyLength, "one `reported_death` for each line that differs from its entry"),
-        FIELD(refused, kAnyLength, "lines with an impossible day, or with two days for one person"),
-    };
-  };
+  RECORD(Out,
+      (std::uint64_t, entered, "new and changed entries"),
+      (std::uint64_t, unchanged, "lines that the register had"),
+      (std::vector<std::string>, tasks,
+       "one `reported_death` for each line that differs from its entry"),
+      (std::vector<RefusedLine>, refused,
+       "lines with an impossible day, or with two days for one person"));
 };
 
-struct RegisteredDeath {
-  std::string person = {};
-  std::string died_on = {};
-  TimeMs entered_ms = {};
-  std::optional<MemberId> member = {};
-
-  FIELDS(RegisteredDeath){
-      FIELD(person, kAnyLength, "the number"),
-      FIELD(died_on, kAnyLength, "a date, or `alive`"),
-      FIELD(entered_ms, "time of entry"),
-      OMITTED_FIELD(member, "the officer; absent for an insurer's record on the chain"),
-  };
-};
+RECORD(RegisteredDeath,
+    (std::string, person, "the number"),
+    (std::string, died_on, "a date, or `alive`"),
+    (TimeMs, entered_ms, "time of entry"),
+    (Omitted<MemberId>, member, "the officer; absent for an insurer's record on the chain"));
 
 struct ListDeaths {
   static constexpr Route kRoute{
@@ -83,15 +63,9 @@ struct ListDeaths {
         INPUT(limit, "rows; default 100", .is_positive = true, .max = 1000),
     };
   };
-  struct Out {
-    std::vector<RegisteredDeath> deaths = {};
-    std::optional<std::string> next = {};
-
-    FIELDS(Out){
-        FIELD(deaths, kAnyLength, "in no useful order"),
-        FIELD(next, kAnyLength, "for `after`; null on the last page"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<RegisteredDeath>, deaths, "in no useful order"),
+      (std::optional<std::string>, next, "for `after`; null on the last page"));
 };
 
 }  // namespace baolian::node::v1

@@ -36,57 +36,31 @@ struct EnrolLineInput {
   };
 };
 
-struct EnrolmentChoices {
-  std::optional<std::uint64_t> version = {};
-  std::optional<std::string> consent_to = {};
-  std::string holder = {};
-  std::optional<bool> again = {};
-  bool new_policy_year = false;
+RECORD(EnrolmentChoices,
+    (std::optional<std::uint64_t>, version,
+     "of the product; default: the newest that has the first days"),
+    (std::optional<std::string>, consent_to,
+     "last day of the consents; default: two years after the cover"),
+    (std::string, holder, "the employer or school that takes out the policies"),
+    (std::optional<bool>, again,
+     "in a list, insures after an early end; otherwise after a wrongly recorded death"),
+    (bool, new_policy_year,
+     "refuses to continue the year of an ended policy; in a list, implies `again`"));
 
-  FIELDS(EnrolmentChoices){
-      INPUT(version, "of the product; default: the newest that has the first days"),
-      INPUT(consent_to, "last day of the consents; default: two years after the cover"),
-      INPUT(holder, "the employer or school that takes out the policies"),
-      INPUT(again,
-            "in a list, insures after an early end; otherwise after a wrongly recorded death"),
-      INPUT(new_policy_year,
-            "refuses to continue the year of an ended policy; in a list, implies `again`"),
-  };
-};
+RECORD(EnrolmentInput,
+    (std::optional<std::string>, product, "its id"),
+    (Inline<EnrolmentChoices>, choices, ""),
+    (std::vector<std::string>, purposes, "of the consents"),
+    (std::vector<std::string>, classes, "of the records that the consents cover"),
+    (std::optional<std::uint64_t>, level_max, "of these records, 1 to 5; default 3"),
+    (bool, skip_enrolled, "leaves out persons who have such a policy already"),
+    (std::optional<bool>, attest, "has the consents confirmed; default: true"),
+    (std::vector<EnrolLineInput>, lines, "1 to 1,000 persons"));
 
-struct EnrolmentInput {
-  std::optional<std::string> product = {};
-  EnrolmentChoices choices = {};
-  std::vector<std::string> purposes = {};
-  std::vector<std::string> classes = {};
-  std::optional<std::uint64_t> level_max = {};
-  bool skip_enrolled = false;
-  std::optional<bool> attest = {};
-  std::vector<EnrolLineInput> lines = {};
-
-  FIELDS(EnrolmentInput){
-      INPUT(product, "its id"),
-      INLINE_INPUTS(choices),
-      INPUT(purposes, "of the consents"),
-      INPUT(classes, "of the records that the consents cover"),
-      INPUT(level_max, "of these records, 1 to 5; default 3"),
-      INPUT(skip_enrolled, "leaves out persons who have such a policy already"),
-      INPUT(attest, "has the consents confirmed; default: true"),
-      INPUT(lines, "1 to 1,000 persons"),
-  };
-};
-
-struct RefusedPerson {
-  std::uint64_t line = 0;
-  std::string code = {};
-  std::string reason = {};
-
-  FIELDS(RefusedPerson){
-      FIELD(line, "its place in `lines`, from 1"),
-      FIELD(code, kAnyLength, "of the reason"),
-      FIELD(reason, kAnyLength, "why it is refused"),
-  };
-};
+RECORD(RefusedPerson,
+    (std::uint64_t, line, "its place in `lines`, from 1"),
+    (std::string, code, "of the reason"),
+    (std::string, reason, "why it is refused"));
 
 struct Enrol {
   static constexpr Route kRoute{
@@ -97,15 +71,9 @@ struct Enrol {
       .retry = Retry::by_operation,
       .allows_token = true,
   };
-  struct In {
-    EnrolmentInput enrolment = {};
-    bool refuse_lines = false;
-
-    FIELDS(In){
-        INLINE_INPUTS(enrolment),
-        INPUT(refuse_lines, "for a list: leaves out bad lines and enrols the others"),
-    };
-  };
+  RECORD(In,
+      (Inline<EnrolmentInput>, enrolment, ""),
+      (bool, refuse_lines, "for a list: leaves out bad lines and enrols the others"));
   struct Out {
     std::optional<WriteReceipt> written = {};
     Height height = {};
@@ -145,25 +113,14 @@ struct PreparePastCover {
       .retry = Retry::by_operation,
   };
   using In = EnrolmentInput;
-  struct Out {
-    RequestId request_id = {};
-    std::string chain_id = {};
-    InstitutionId institution = {};
-    std::string institution_name = {};
-    std::uint64_t persons = 0;
-    std::string content_base64 = {};
-    std::string forms_base64 = {};
-
-    FIELDS(Out){
-        FIELD(request_id, "under which to send it"),
-        FIELD(chain_id, kAnyLength, "of this network"),
-        FIELD(institution, "the insurer"),
-        FIELD(institution_name, kAnyLength, "its name"),
-        FIELD(persons, "how many it enrols"),
-        FIELD(content_base64, kAnyLength, "the prepared operation"),
-        FIELD(forms_base64, kAnyLength, "its forms, sealed to the bureau"),
-    };
-  };
+  RECORD(Out,
+      (RequestId, request_id, "under which to send it"),
+      (std::string, chain_id, "of this network"),
+      (InstitutionId, institution, "the insurer"),
+      (std::string, institution_name, "its name"),
+      (std::uint64_t, persons, "how many it enrols"),
+      (std::string, content_base64, "the prepared operation"),
+      (std::string, forms_base64, "its forms, sealed to the bureau"));
 };
 
 }  // namespace baolian::node::v1

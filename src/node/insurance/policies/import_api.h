@@ -8,30 +8,17 @@
 
 namespace baolian::node::v1 {
 
-struct ImportedColumn {
-  std::string name = {};
-  std::string letter = {};
+RECORD(ImportedColumn,
+    (std::string, name, "what it holds"),
+    (std::string, letter, "as in a spreadsheet"));
 
-  FIELDS(ImportedColumn){
-      FIELD(name, kAnyLength, "what it holds"),
-      FIELD(letter, kAnyLength, "as in a spreadsheet"),
-  };
-};
-
-struct ImportedLine {
-  std::uint64_t line = 0;
-  std::vector<std::string> cells = {};
-  input::LineResult result = {};
-  std::string code = {};
-  std::string reason = {};
-  std::string reason_zh = {};
-
-  FIELDS(ImportedLine){
-      FIELD(line, "of the file, from 1"),      FIELD(cells, kAnyLength, "as they were read"),
-      FIELD(result, "what became of it"),      FIELD(code, kAnyLength, "of the reason"),
-      FIELD(reason, kAnyLength, "in English"), FIELD(reason_zh, kAnyLength, "in Chinese"),
-  };
-};
+RECORD(ImportedLine,
+    (std::uint64_t, line, "of the file, from 1"),
+    (std::vector<std::string>, cells, "as they were read"),
+    (input::LineResult, result, "what became of it"),
+    (std::string, code, "of the reason"),
+    (std::string, reason, "in English"),
+    (std::string, reason_zh, "in Chinese"));
 
 struct ImportPolicies {
   static constexpr Route kRoute{
@@ -65,7 +52,7 @@ struct ImportPolicies {
         INPUT(file_base64, "the list; 2 MiB and 10,000 rows at most", .is_required = true),
         INPUT(file_name, "its name"),
         INPUT(product, "its id", .is_required = true),
-        INLINE_INPUTS(choices),
+        INLINE_FIELDS(choices),
         INPUT(from, "first day of cover, for lines without one"),
         INPUT(to, "last day of cover", .is_required = true),
         NAMED_INPUT("class", premium_class, "id or name, for lines without one"),
@@ -77,29 +64,16 @@ struct ImportPolicies {
         ACCEPT_INPUT,
     };
   };
-  struct Out {
-    bool checked = false;
-    std::uint64_t heading_line = 0;
-    std::vector<std::string> heading = {};
-    std::vector<ImportedColumn> columns = {};
-    std::vector<ImportedLine> lines = {};
-    input::ListCounts counts = {};
-    std::vector<std::string> left_out = {};
-    input::ListPreview preview = {};
-    std::optional<std::string> refused_base64 = {};
-
-    FIELDS(Out){
-        FIELD(checked, "it was only a check"),
-        FIELD(heading_line, "0: the list has no heading"),
-        FIELD(heading, kAnyLength, "its cells"),
-        FIELD(columns, kAnyLength, "that were read"),
-        FIELD(lines, kAnyLength, "of the file, in order"),
-        FIELD(counts, "of the results"),
-        FIELD(left_out, kAnyLength, "parts of the file that were not used"),
-        FIELD(preview, "what was read and what was not"),
-        OMITTED_FIELD(refused_base64, "a workbook with the refused lines"),
-    };
-  };
+  RECORD(Out,
+      (bool, checked, "it was only a check"),
+      (std::uint64_t, heading_line, "0: the list has no heading"),
+      (std::vector<std::string>, heading, "its cells"),
+      (std::vector<ImportedColumn>, columns, "that were read"),
+      (std::vector<ImportedLine>, lines, "of the file, in order"),
+      (input::ListCounts, counts, "of the results"),
+      (std::vector<std::string>, left_out, "parts of the file that were not used"),
+      (input::ListPreview, preview, "what was read and what was not"),
+      (Omitted<std::string>, refused_base64, "a workbook with the refused lines"));
 };
 
 }  // namespace baolian::node::v1

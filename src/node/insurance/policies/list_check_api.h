@@ -8,36 +8,20 @@
 
 namespace baolian::node::v1 {
 
-struct CheckedListLine {
-  std::uint64_t line = 0;
-  std::vector<std::string> cells = {};
-  std::string person = {};
-  std::optional<std::string> code = {};
-  std::optional<std::string> reason = {};
-  std::optional<std::string> reason_zh = {};
-  std::optional<std::string> guardian = {};
-  std::optional<std::uint64_t> paid_fen = {};
-  std::optional<std::string> died_on = {};
+RECORD(CheckedListLine,
+    (std::uint64_t, line, "of the file, from 1"),
+    (std::vector<std::string>, cells, "as they were read"),
+    (std::string, person, "empty: the line is refused"),
+    (Omitted<std::string>, code, "of the reason"),
+    (Omitted<std::string>, reason, "why it is refused, in English"),
+    (Omitted<std::string>, reason_zh, "in Chinese"),
+    (Omitted<std::string>, guardian, "who agreed for a child"),
+    (Omitted<std::uint64_t>, paid_fen, "the premium that the line states"),
+    (Omitted<std::string>, died_on, "in a list of deaths"));
 
-  FIELDS(CheckedListLine){
-      FIELD(line, "of the file, from 1"),
-      FIELD(cells, kAnyLength, "as they were read"),
-      FIELD(person, kAnyLength, "empty: the line is refused"),
-      OMITTED_FIELD(code, "of the reason"),
-      OMITTED_FIELD(reason, "why it is refused, in English"),
-      OMITTED_FIELD(reason_zh, "in Chinese"),
-      OMITTED_FIELD(guardian, "who agreed for a child"),
-      OMITTED_FIELD(paid_fen, "the premium that the line states"),
-      OMITTED_FIELD(died_on, "in a list of deaths"),
-  };
-};
-
-struct NoPeriod {
-  std::optional<std::string> begins_by = {};
-  std::optional<std::string> lasts_until = {};
-
-  FIELDS(NoPeriod){OMITTED_FIELD(begins_by, "never set"), OMITTED_FIELD(lasts_until, "never set")};
-};
+RECORD(NoPeriod,
+    (Omitted<std::string>, begins_by, "never set"),
+    (Omitted<std::string>, lasts_until, "never set"));
 
 struct CheckList {
   static constexpr Route kRoute{
@@ -73,19 +57,11 @@ struct CheckList {
         ACCEPT_INPUT,
     };
   };
-  struct Out {
-    std::vector<CheckedListLine> lines = {};
-    NoPeriod period = {};
-    std::vector<std::string> notes = {};
-    input::ListPreview preview = {};
-
-    FIELDS(Out){
-        FIELD(lines, kAnyLength, "about persons"),
-        FIELD(period, "empty: titles are not read for periods"),
-        FIELD(notes, kAnyLength, "columns and rows that were used or left out"),
-        FIELD(preview, "what was read and what was not"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<CheckedListLine>, lines, "about persons"),
+      (NoPeriod, period, "empty: titles are not read for periods"),
+      (std::vector<std::string>, notes, "columns and rows that were used or left out"),
+      (input::ListPreview, preview, "what was read and what was not"));
 };
 
 }  // namespace baolian::node::v1

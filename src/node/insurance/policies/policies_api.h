@@ -53,63 +53,33 @@ struct FindPolicies {
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
   };
-  struct In {
-    PersonInput person = {};
-
-    FIELDS(In){INPUT(person, "the insured person", .is_required = true)};
-  };
+  RECORD(In, (PersonInput, person, "the insured person", .is_required = true));
   using Out = PersonPolicies;
 };
 
-struct PolicyRow {
-  PolicyId policy = {};
-  ProductId product = {};
-  std::uint64_t product_version = 0;
-  std::uint64_t premium_class = 0;
-  std::optional<contracts::BothLanguages> class_name = {};
-  std::string premium_source = {};
-  std::string from = {};
-  std::string to = {};
-  std::string state = {};
-  std::string holder = {};
-  std::string county = {};
-  bool by_guardian = false;
-  TimeMs enrolled_ms = {};
-  std::optional<TimeMs> waits_since_ms = {};
-  std::optional<TimeMs> ended_ms = {};
-  std::optional<std::string> premium_refusal = {};
-  std::optional<std::string> pay_by = {};
+RECORD(PolicyRow,
+    (PolicyId, policy, "its id"),
+    (ProductId, product, "its product"),
+    (std::uint64_t, product_version, "by which it pays"),
+    (std::uint64_t, premium_class, "its number"),
+    (std::optional<contracts::BothLanguages>, class_name,
+     "null if this node lacks the product's terms"),
+    (std::string, premium_source, "how the premium is paid"),
+    (std::string, from, "first day of cover"),
+    (std::string, to, "last one"),
+    (std::string, state, "active, pending, ended, lapsed, refund_due or refunded"),
+    (std::string, holder, "as given at the enrolment"),
+    (std::string, county, "as given at the enrolment"),
+    (bool, by_guardian, "a guardian gave the consent"),
+    (TimeMs, enrolled_ms, "when it was enrolled"),
+    (std::optional<TimeMs>, waits_since_ms, "null unless it is pending"),
+    (std::optional<TimeMs>, ended_ms, "null unless it was ended"),
+    (Omitted<std::string>, premium_refusal, "why its premium was not collected"),
+    (Omitted<std::string>, pay_by, "the last day to pay after such a refusal"));
 
-  FIELDS(PolicyRow){
-      FIELD(policy, "its id"),
-      FIELD(product, "its product"),
-      FIELD(product_version, "by which it pays"),
-      FIELD(premium_class, "its number"),
-      FIELD(class_name, "null if this node lacks the product's terms"),
-      FIELD(premium_source, kAnyLength, "how the premium is paid"),
-      FIELD(from, kAnyLength, "first day of cover"),
-      FIELD(to, kAnyLength, "last one"),
-      FIELD(state, kAnyLength, "active, pending, ended, lapsed, refund_due or refunded"),
-      FIELD(holder, kAnyLength, "as given at the enrolment"),
-      FIELD(county, kAnyLength, "as given at the enrolment"),
-      FIELD(by_guardian, "a guardian gave the consent"),
-      FIELD(enrolled_ms, "when it was enrolled"),
-      FIELD(waits_since_ms, "null unless it is pending"),
-      FIELD(ended_ms, "null unless it was ended"),
-      OMITTED_FIELD(premium_refusal, "why its premium was not collected"),
-      OMITTED_FIELD(pay_by, "the last day to pay after such a refusal"),
-  };
-};
-
-struct PolicySum {
-  std::uint64_t id = 0;
-  std::uint64_t amount_fen = 0;
-
-  FIELDS(PolicySum){
-      FIELD(id, "of the accumulator"),
-      FIELD(amount_fen, "its value"),
-  };
-};
+RECORD(PolicySum,
+    (std::uint64_t, id, "of the accumulator"),
+    (std::uint64_t, amount_fen, "its value"));
 
 struct ListPolicies {
   static constexpr Route kRoute{
@@ -138,36 +108,19 @@ struct ListPolicies {
         INPUT(after, "`next` of the page before"),
     };
   };
-  struct Out {
-    std::vector<PolicyRow> policies = {};
-    std::optional<PolicyId> next = {};
-
-    FIELDS(Out){
-        FIELD(policies, kAnyLength, "of this page"),
-        FIELD(next, "`after` of the next page; null at the end"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<PolicyRow>, policies, "of this page"),
+      (std::optional<PolicyId>, next, "`after` of the next page; null at the end"));
 };
 
-struct YearAmounts {
-  std::vector<PolicyId> policies = {};
-  std::uint64_t granted_fen = 0;
-  std::uint64_t paid_fen = 0;
-  std::uint64_t unpaid_fen = 0;
-  std::uint64_t set_off_fen = 0;
-  std::uint64_t overpayment_fen = 0;
-  std::uint64_t limit_used_fen = 0;
-
-  FIELDS(YearAmounts){
-      FIELD(policies, kAnyLength, "that share deductibles and limits, the earliest first"),
-      FIELD(granted_fen, "what the terms give for the year's decided bills"),
-      FIELD(paid_fen, "for these bills, less what came back"),
-      FIELD(unpaid_fen, "decided, but the bank has not paid it"),
-      FIELD(set_off_fen, "granted, but withheld for overpayments on other bills"),
-      FIELD(overpayment_fen, "paid and unpaid, less granted"),
-      FIELD(limit_used_fen, "of the total limit: the grants and the opening balances"),
-  };
-};
+RECORD(YearAmounts,
+    (std::vector<PolicyId>, policies, "that share deductibles and limits, the earliest first"),
+    (std::uint64_t, granted_fen, "what the terms give for the year's decided bills"),
+    (std::uint64_t, paid_fen, "for these bills, less what came back"),
+    (std::uint64_t, unpaid_fen, "decided, but the bank has not paid it"),
+    (std::uint64_t, set_off_fen, "granted, but withheld for overpayments on other bills"),
+    (std::uint64_t, overpayment_fen, "paid and unpaid, less granted"),
+    (std::uint64_t, limit_used_fen, "of the total limit: the grants and the opening balances"));
 
 struct ShowPolicy {
   static constexpr Route kRoute{
@@ -180,36 +133,18 @@ struct ShowPolicy {
       .allows_token = true,
       .in_upgrade_mode = true,
   };
-  struct In {
-    PolicyId policy = {};
-
-    FIELDS(In){INPUT(policy, "id of the policy", .place = Place::path)};
-  };
-  struct Out {
-    PolicyRow row = {};
-    std::string currency = {};
-    std::optional<std::string> payee = {};
-    std::optional<std::string> proposed_payee = {};
-    std::optional<Height> access_height = {};
-    std::optional<AccessDenial> denial = {};
-    std::optional<std::uint64_t> paid_fen = {};
-    std::optional<std::uint64_t> unpaid_fen = {};
-    std::optional<std::vector<PolicySum>> accumulators = {};
-    std::optional<YearAmounts> year = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(row),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-        OMITTED_FIELD(payee, "the masked number"),
-        OMITTED_FIELD(proposed_payee, "the same, until a second member confirms it"),
-        OMITTED_FIELD(access_height, "the block that records the access"),
-        INLINE_FIELDS(denial),
-        OMITTED_FIELD(paid_fen, "the total of its payouts that are paid"),
-        OMITTED_FIELD(unpaid_fen, "decided, but the bank has not paid it"),
-        OMITTED_FIELD(accumulators, "what it has used up"),
-        OMITTED_FIELD(year, "absent if this node lacks a decision"),
-    };
-  };
+  RECORD(In, (PolicyId, policy, "id of the policy", .place = Place::path));
+  RECORD(Out,
+      (Inline<PolicyRow>, row, ""),
+      (std::string, currency, "ISO 4217"),
+      (Omitted<std::string>, payee, "the masked number"),
+      (Omitted<std::string>, proposed_payee, "the same, until a second member confirms it"),
+      (Omitted<Height>, access_height, "the block that records the access"),
+      (Inline<std::optional<AccessDenial>>, denial, ""),
+      (Omitted<std::uint64_t>, paid_fen, "the total of its payouts that are paid"),
+      (Omitted<std::uint64_t>, unpaid_fen, "decided, but the bank has not paid it"),
+      (Omitted<std::vector<PolicySum>>, accumulators, "what it has used up"),
+      (Omitted<YearAmounts>, year, "absent if this node lacks a decision"));
 };
 
 struct SetPayee {
@@ -222,80 +157,39 @@ struct SetPayee {
       .is_known_by_content = true,
       .withdraws_right = true,
   };
-  struct In {
-    PolicyId policy = {};
-    PersonInput person = {};
-    std::string form = {};
-
-    FIELDS(In){
-        INPUT(policy, "id of the policy", .place = Place::path),
-        INPUT(person, "the payee", .is_required = true),
-        INPUT(form, "number of the paper that names the payee; for a proposal",
-              .max = ConsentForm::kReferenceBytesMax),
-    };
-  };
-  struct Out {
-    PolicyId policy = {};
-    std::vector<PolicyId> policies = {};
-    std::string state = {};
-    std::string payee = {};
-    std::uint64_t orders_changed = 0;
-
-    FIELDS(Out){
-        FIELD(policy, "its id"),
-        FIELD(policies, kAnyLength, "all to which the payee applies"),
-        SHAPED_FIELD(state, "'proposed'|'set'", "set: a second member has confirmed it"),
-        FIELD(payee, kAnyLength, "the masked number"),
-        FIELD(orders_changed, "bank orders that go to the new payee"),
-    };
-  };
+  RECORD(In,
+      (PolicyId, policy, "id of the policy", .place = Place::path),
+      (PersonInput, person, "the payee", .is_required = true),
+      (std::string, form, "number of the paper that names the payee; for a proposal",
+       .max = ConsentForm::kReferenceBytesMax));
+  RECORD(Out,
+      (PolicyId, policy, "its id"),
+      (std::vector<PolicyId>, policies, "all to which the payee applies"),
+      (OneOf<"proposed|set">, state, "set: a second member has confirmed it"),
+      (std::string, payee, "the masked number"),
+      (std::uint64_t, orders_changed, "bank orders that go to the new payee"));
 };
 
-struct ShownCover {
-  std::string person = {};
-  std::string from = {};
-  std::string to = {};
+RECORD(ShownCover,
+    (std::string, person, "the person's number"),
+    (std::string, from, "first day of cover"),
+    (std::string, to, "last one"));
 
-  FIELDS(ShownCover){
-      FIELD(person, kAnyLength, "the person's number"),
-      FIELD(from, kAnyLength, "first day of cover"),
-      FIELD(to, kAnyLength, "last one"),
-  };
-};
+RECORD(OpeningSum,
+    (std::uint64_t, id, "of the accumulator"),
+    (std::string, name, "what it counts"),
+    (std::uint64_t, amount_fen, "its value"));
 
-struct OpeningSum {
-  std::uint64_t id = 0;
-  std::string name = {};
-  std::uint64_t amount_fen = 0;
-
-  FIELDS(OpeningSum){
-      FIELD(id, "of the accumulator"),
-      FIELD(name, kAnyLength, "what it counts"),
-      FIELD(amount_fen, "its value"),
-  };
-};
-
-struct ChangeLine {
-  PolicyId policy = {};
-  ShownCover cover = {};
-  std::optional<std::string> reason = {};
-  std::optional<std::string> form = {};
-  std::optional<std::string> last_day = {};
-  std::optional<std::string> died_on = {};
-  std::optional<std::uint64_t> paid_fen = {};
-  std::optional<std::vector<OpeningSum>> sums = {};
-
-  FIELDS(ChangeLine){
-      FIELD(policy, "its id"),
-      INLINE_FIELDS(cover),
-      OMITTED_FIELD(reason, "of an end"),
-      OMITTED_FIELD(form, "the paper of an end"),
-      OMITTED_FIELD(last_day, "of cover after an end"),
-      OMITTED_FIELD(died_on, "a date, or `alive`. Whoever signs enters it with `POST /v1/deaths`"),
-      OMITTED_FIELD(paid_fen, "of an opening balance"),
-      OMITTED_FIELD(sums, "of an opening balance"),
-  };
-};
+RECORD(ChangeLine,
+    (PolicyId, policy, "its id"),
+    (Inline<ShownCover>, cover, ""),
+    (Omitted<std::string>, reason, "of an end"),
+    (Omitted<std::string>, form, "the paper of an end"),
+    (Omitted<std::string>, last_day, "of cover after an end"),
+    (Omitted<std::string>, died_on,
+     "a date, or `alive`. Whoever signs enters it with `POST /v1/deaths`"),
+    (Omitted<std::uint64_t>, paid_fen, "of an opening balance"),
+    (Omitted<std::vector<OpeningSum>>, sums, "of an opening balance"));
 
 struct CheckChange {
   static constexpr Route kRoute{
@@ -305,32 +199,16 @@ struct CheckChange {
       .roles = {Role::attestor},
       .retry = Retry::runs_again,
   };
-  struct In {
-    std::string kind = {};
-    InstitutionId institution = {};
-    std::optional<std::string> content_base64 = {};
-    std::optional<std::string> forms_base64 = {};
-
-    FIELDS(In){
-        INPUT(kind, "end or balances", .is_required = true),
-        INPUT(institution, "the insurer", .is_required = true),
-        INPUT(content_base64, "the prepared operation", .is_required = true),
-        INPUT(forms_base64, "its sealed papers", .is_required = true),
-    };
-  };
-  struct Out {
-    std::string institution_name = {};
-    std::string currency = {};
-    std::uint64_t signature_ms = 0;
-    std::vector<ChangeLine> lines = {};
-
-    FIELDS(Out){
-        FIELD(institution_name, kAnyLength, "of the insurer"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-        FIELD(signature_ms, "how long a signature is valid"),
-        FIELD(lines, kAnyLength, "one for each policy"),
-    };
-  };
+  RECORD(In,
+      (std::string, kind, "end or balances", .is_required = true),
+      (InstitutionId, institution, "the insurer", .is_required = true),
+      (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
+      (std::optional<std::string>, forms_base64, "its sealed papers", .is_required = true));
+  RECORD(Out,
+      (std::string, institution_name, "of the insurer"),
+      (std::string, currency, "ISO 4217"),
+      (std::uint64_t, signature_ms, "how long a signature is valid"),
+      (std::vector<ChangeLine>, lines, "one for each policy"));
 };
 
 struct SendChange {
@@ -342,31 +220,18 @@ struct SendChange {
       .retry = Retry::by_operation,
       .withdraws_right = true,
   };
-  struct In {
-    std::string kind = {};
-    std::optional<std::string> content_base64 = {};
-    std::optional<std::string> own_base64 = {};
-    std::optional<std::string> cosignature = {};
-
-    FIELDS(In){
-        INPUT(kind, "end or balances", .is_required = true),
-        INPUT(content_base64, "the prepared operation", .is_required = true),
-        INPUT(own_base64, "for balances: the papers that are sealed to the insurer"),
-        INPUT(cosignature, "the officer's; hexadecimal", .is_required = true),
-    };
-  };
+  RECORD(In,
+      (std::string, kind, "end or balances", .is_required = true),
+      (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
+      (std::optional<std::string>, own_base64,
+       "for balances: the papers that are sealed to the insurer"),
+      (std::optional<std::string>, cosignature, "the officer's; hexadecimal", .is_required = true));
   using Out = Changed;
 };
 
-struct CodeInput {
-  std::optional<PersonInput> person = {};
-  std::optional<std::string> code = {};
-
-  FIELDS(CodeInput){
-      INPUT(person, "the insured person"),
-      INPUT(code, "the person's one-time code"),
-  };
-};
+RECORD(CodeInput,
+    (std::optional<PersonInput>, person, "the insured person"),
+    (std::optional<std::string>, code, "the person's one-time code"));
 
 struct ConfirmPolicies {
   static constexpr Route kRoute{
@@ -378,17 +243,10 @@ struct ConfirmPolicies {
       .retry = Retry::runs_again,  // goes on with what is still open
       .allows_token = true,
   };
-  struct In {
-    std::vector<std::string> policies = {};
-    std::optional<std::vector<CodeInput>> codes = {};
-    std::string after = {};
-
-    FIELDS(In){
-        INPUT(policies, "at most 1,000 ids; default: all with an open consent"),
-        INPUT(codes, "that persons have given"),
-        INPUT(after, "`next` of the page before"),
-    };
-  };
+  RECORD(In,
+      (std::vector<std::string>, policies, "at most 1,000 ids; default: all with an open consent"),
+      (std::optional<std::vector<CodeInput>>, codes, "that persons have given"),
+      (std::string, after, "`next` of the page before"));
   struct Out {
     std::vector<AttestedPolicy> lines = {};
     std::uint64_t confirmed = 0;
@@ -410,30 +268,15 @@ struct CheckPastCover {
       .roles = {Role::attestor},
       .retry = Retry::runs_again,
   };
-  struct In {
-    InstitutionId institution = {};
-    std::optional<std::string> content_base64 = {};
-    std::optional<std::string> forms_base64 = {};
-
-    FIELDS(In){
-        INPUT(institution, "the insurer", .is_required = true),
-        INPUT(content_base64, "the prepared operation", .is_required = true),
-        INPUT(forms_base64, "its sealed forms", .is_required = true),
-    };
-  };
-  struct Out {
-    std::string institution_name = {};
-    ProductId product = {};
-    std::uint64_t signature_ms = 0;
-    std::vector<ShownCover> lines = {};
-
-    FIELDS(Out){
-        FIELD(institution_name, kAnyLength, "of the insurer"),
-        FIELD(product, "its id"),
-        FIELD(signature_ms, "how long a signature is valid"),
-        FIELD(lines, kAnyLength, "one for each person"),
-    };
-  };
+  RECORD(In,
+      (InstitutionId, institution, "the insurer", .is_required = true),
+      (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
+      (std::optional<std::string>, forms_base64, "its sealed forms", .is_required = true));
+  RECORD(Out,
+      (std::string, institution_name, "of the insurer"),
+      (ProductId, product, "its id"),
+      (std::uint64_t, signature_ms, "how long a signature is valid"),
+      (std::vector<ShownCover>, lines, "one for each person"));
 };
 
 struct SendPastCover {
@@ -444,28 +287,14 @@ struct SendPastCover {
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::by_operation,
   };
-  struct In {
-    std::optional<std::string> content_base64 = {};
-    std::optional<std::string> forms_base64 = {};
-    std::optional<std::string> cosignature = {};
-
-    FIELDS(In){
-        INPUT(content_base64, "the prepared operation", .is_required = true),
-        INPUT(forms_base64, "its sealed forms", .is_required = true),
-        INPUT(cosignature, "the officer's; hexadecimal"),
-    };
-  };
-  struct Out {
-    WriteReceipt written = {};
-    Attestations states = {};
-    EnrolledIds ids = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(written),
-        INLINE_FIELDS(states),
-        INLINE_FIELDS(ids),
-    };
-  };
+  RECORD(In,
+      (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
+      (std::optional<std::string>, forms_base64, "its sealed forms", .is_required = true),
+      (std::optional<std::string>, cosignature, "the officer's; hexadecimal"));
+  RECORD(Out,
+      (Inline<WriteReceipt>, written, ""),
+      (Inline<Attestations>, states, ""),
+      (Inline<EnrolledIds>, ids, ""));
 };
 
 }  // namespace baolian::node::v1

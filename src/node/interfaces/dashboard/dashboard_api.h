@@ -9,19 +9,11 @@
 
 namespace baolian::node::v1 {
 
-struct DashboardPayouts {
-  std::optional<std::uint64_t> published_fen{};
-  bool has_unpublished = false;
-  bool in_later_sum = false;
-  bool with_earlier_months = false;
-
-  FIELDS(DashboardPayouts){
-      FIELD(published_fen, "null if no sum is published"),
-      FIELD(has_unpublished, "the sum of further payouts is not published"),
-      FIELD(in_later_sum, "further payouts were published with a later month"),
-      FIELD(with_earlier_months, "the sum includes payouts of earlier months"),
-  };
-};
+RECORD(DashboardPayouts,
+    (std::optional<std::uint64_t>, published_fen, "null if no sum is published"),
+    (bool, has_unpublished, "the sum of further payouts is not published"),
+    (bool, in_later_sum, "further payouts were published with a later month"),
+    (bool, with_earlier_months, "the sum includes payouts of earlier months"));
 
 /// A figure is null if the node does not know it, or if it does not exist for the row.
 struct DashboardRow {
@@ -66,53 +58,29 @@ struct Dashboard {
       .retry = Retry::runs_again,
       .allows_token = true,
       .in_upgrade_mode = true};
-  struct In {
-    std::optional<std::string> from = {};
-    std::optional<std::string> to = {};
-    std::optional<InstitutionId> hospital = {};
-    std::optional<InstitutionId> insurer = {};
-
-    FIELDS(In){
-        INPUT(from, "the first month, such as 2027-01; default: up to 12 months"),
-        INPUT(to, "the last month; default: the present one"),
-        INPUT(hospital, "only this hospital or pharmacy"),
-        INPUT(insurer, "only this insurer"),
-    };
-  };
-  struct Out {
-    std::string from;
-    std::string to;
-    std::string currency;
-    std::optional<std::string> hospital_name;
-    std::optional<std::string> insurer_name;
-    bool complete = false;
-    bool counting = false;
-    std::optional<TimeMs> counted_until_ms;
-    std::optional<TimeMs> insured_until_ms;
-    std::optional<std::string> unread_until;
-    DashboardRow total;
-    std::vector<DashboardRow> months;
-    std::vector<DashboardRow> hospitals;
-    std::vector<DashboardRow> insurers;
-
-    FIELDS(Out){
-        FIELD(from, kAnyLength, "the first month"),
-        FIELD(to, kAnyLength, "the last month"),
-        FIELD(currency, kAnyLength, "of the payouts"),
-        FIELD(hospital_name, kAnyLength, "null for all hospitals"),
-        FIELD(insurer_name, kAnyLength, "null for all insurers"),
-        FIELD(complete, "if false, one of the next four members says why"),
-        FIELD(counting, "the node counts all stays or policies, and their figures are null"),
-        FIELD(counted_until_ms, "later blocks are not counted yet"),
-        FIELD(insured_until_ms, "later changes of policies are not counted yet"),
-        FIELD(unread_until, kAnyLength, "up to this month, `automatic` and `refused` lack blocks"),
-        FIELD(total, "of the period"),
-        FIELD(months, kAnyLength, "ascending"),
-        FIELD(hospitals, kAnyLength,
-              "with overdue claims, refusals, other work, none; then by name"),
-        FIELD(insurers, kAnyLength, "likewise"),
-    };
-  };
+  RECORD(In,
+      (std::optional<std::string>, from,
+       "the first month, such as 2027-01; default: up to 12 months"),
+      (std::optional<std::string>, to, "the last month; default: the present one"),
+      (std::optional<InstitutionId>, hospital, "only this hospital or pharmacy"),
+      (std::optional<InstitutionId>, insurer, "only this insurer"));
+  RECORD(Out,
+      (std::string, from, "the first month"),
+      (std::string, to, "the last month"),
+      (std::string, currency, "of the payouts"),
+      (std::optional<std::string>, hospital_name, "null for all hospitals"),
+      (std::optional<std::string>, insurer_name, "null for all insurers"),
+      (bool, complete, "if false, one of the next four members says why"),
+      (bool, counting, "the node counts all stays or policies, and their figures are null"),
+      (std::optional<TimeMs>, counted_until_ms, "later blocks are not counted yet"),
+      (std::optional<TimeMs>, insured_until_ms, "later changes of policies are not counted yet"),
+      (std::optional<std::string>, unread_until,
+       "up to this month, `automatic` and `refused` lack blocks"),
+      (DashboardRow, total, "of the period"),
+      (std::vector<DashboardRow>, months, "ascending"),
+      (std::vector<DashboardRow>, hospitals,
+       "with overdue claims, refusals, other work, none; then by name"),
+      (std::vector<DashboardRow>, insurers, "likewise"));
 };
 
 }  // namespace baolian::node::v1

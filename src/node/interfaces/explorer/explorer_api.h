@@ -5,43 +5,25 @@
 
 namespace baolian::node::v1 {
 
-struct ChainWords {
-  std::string zh{};
-  std::string en{};
-  FIELDS(ChainWords){FIELD(zh, kAnyLength, "in Chinese"), FIELD(en, kAnyLength, "in English")};
-};
+RECORD(ChainWords,
+    (std::string, zh, "in Chinese"),
+    (std::string, en, "in English"));
 
-struct ChainBlock {
-  Height height{};
-  std::optional<Hash> hash{};
-  std::optional<TimeMs> time_ms{};
-  std::optional<std::uint64_t> operation_count{};
-  FIELDS(ChainBlock){
-      FIELD(height, "block 0 is the genesis"),
-      FIELD(hash, "of the header; null if it is older than the snapshot of this node"),
-      FIELD(time_ms, "block time; null like the hash"),
-      FIELD(operation_count, "null if this node does not have the content"),
-  };
-};
+RECORD(ChainBlock,
+    (Height, height, "block 0 is the genesis"),
+    (std::optional<Hash>, hash,
+     "of the header; null if it is older than the snapshot of this node"),
+    (std::optional<TimeMs>, time_ms, "block time; null like the hash"),
+    (std::optional<std::uint64_t>, operation_count, "null if this node does not have the content"));
 
-struct ChainOperation {
-  Height height{};
-  std::uint64_t leaf = 0;
-  TxHash transaction{};
-  std::string kind{};
-  ChainWords title{};
-  std::string sender_name{};
-  bool is_applied = false;
-  FIELDS(ChainOperation){
-      FIELD(height, "of its block"),
-      FIELD(leaf, "position in the block, from 0"),
-      FIELD(transaction, "hash of the signed transaction"),
-      FIELD(kind, kAnyLength, "empty for an unknown kind or a rejected transaction"),
-      FIELD(title, "the kind in words"),
-      FIELD(sender_name, kAnyLength, "the institution; the key if no member has it"),
-      FIELD(is_applied, "false if it was rejected; a recorded denial is applied"),
-  };
-};
+RECORD(ChainOperation,
+    (Height, height, "of its block"),
+    (std::uint64_t, leaf, "position in the block, from 0"),
+    (TxHash, transaction, "hash of the signed transaction"),
+    (std::string, kind, "empty for an unknown kind or a rejected transaction"),
+    (ChainWords, title, "the kind in words"),
+    (std::string, sender_name, "the institution; the key if no member has it"),
+    (bool, is_applied, "false if it was rejected; a recorded denial is applied"));
 
 struct ListChainBlocks {
   static constexpr Route kRoute{.method = "GET",
@@ -50,15 +32,10 @@ struct ListChainBlocks {
                                 .roles = kAuditRoles,
                                 .retry = Retry::runs_again,
                                 .in_upgrade_mode = true};
-  struct In {
-    std::optional<std::uint64_t> from = {};
-    FIELDS(In){INPUT(from, "the highest block to list")};
-  };
-  struct Out {
-    std::vector<ChainBlock> blocks{};
-    std::optional<std::uint64_t> next_from{};
-    FIELDS(Out){FIELD(blocks, kAnyLength, "at most 20"), FIELD(next_from, "for older blocks")};
-  };
+  RECORD(In, (std::optional<std::uint64_t>, from, "the highest block to list"));
+  RECORD(Out,
+      (std::vector<ChainBlock>, blocks, "at most 20"),
+      (std::optional<std::uint64_t>, next_from, "for older blocks"));
 };
 
 struct ShowChainBlock {
@@ -68,31 +45,20 @@ struct ShowChainBlock {
                                 .roles = kAuditRoles,
                                 .retry = Retry::runs_again,
                                 .in_upgrade_mode = true};
-  struct In {
-    std::optional<std::uint64_t> height = {};
-    std::uint64_t from = 0;
-    FIELDS(In){INPUT(height, "without it, the newest"), INPUT(from, "the first leaf to list")};
-  };
-  struct Out {
-    ChainBlock block{};
-    std::optional<Hash> parent_hash{};
-    std::optional<Height> certified_at{};
-    std::vector<std::string> signers{};
-    std::uint64_t validators = 0;
-    std::vector<ChainOperation> operations{};
-    std::uint64_t withheld = 0;
-    std::optional<std::uint64_t> next_from{};
-    FIELDS(Out){
-        INLINE_FIELDS(block),
-        FIELD(parent_hash, "hash of the block before"),
-        FIELD(certified_at, "this height, or a later one whose certificate covers it"),
-        FIELD(signers, kAnyLength, "institutions in that certificate; the key of a removed node"),
-        FIELD(validators, "how many could sign"),
-        FIELD(operations, kAnyLength, "at most 100"),
-        FIELD(withheld, "operations of this page that the member may not see"),
-        FIELD(next_from, "for further operations"),
-    };
-  };
+  RECORD(In,
+      (std::optional<std::uint64_t>, height, "without it, the newest"),
+      (std::uint64_t, from, "the first leaf to list"));
+  RECORD(Out,
+      (Inline<ChainBlock>, block, ""),
+      (std::optional<Hash>, parent_hash, "hash of the block before"),
+      (std::optional<Height>, certified_at,
+       "this height, or a later one whose certificate covers it"),
+      (std::vector<std::string>, signers,
+       "institutions in that certificate; the key of a removed node"),
+      (std::uint64_t, validators, "how many could sign"),
+      (std::vector<ChainOperation>, operations, "at most 100"),
+      (std::uint64_t, withheld, "operations of this page that the member may not see"),
+      (std::optional<std::uint64_t>, next_from, "for further operations"));
 };
 
 struct ShowChainOperation {
@@ -102,29 +68,17 @@ struct ShowChainOperation {
                                 .roles = kAuditRoles,
                                 .retry = Retry::runs_again,
                                 .in_upgrade_mode = true};
-  struct In {
-    std::uint64_t height = 0;
-    std::uint64_t leaf = 0;
-    FIELDS(In){INPUT(height, "of its block"),
-               INPUT(leaf, "position in the block", .max = UINT32_MAX)};
-  };
-  struct Line {
-    ChainWords name{};
-    ChainWords value{};
-    FIELDS(Line){FIELD(name, "heading"), FIELD(value, "text")};
-  };
-  struct Out {
-    ChainOperation operation{};
-    std::vector<Line> summary{};
-    std::vector<ChainWords> facts{};
-    std::vector<Hash> ids{};
-    FIELDS(Out){
-        INLINE_FIELDS(operation),
-        FIELD(summary, kAnyLength, "time, who, what, purpose, basis and outcome"),
-        FIELD(facts, kAnyLength, "those of its evidence"),
-        FIELD(ids, kAnyLength, "those in these texts that the search can find"),
-    };
-  };
+  RECORD(In,
+      (std::uint64_t, height, "of its block"),
+      (std::uint64_t, leaf, "position in the block", .max = UINT32_MAX));
+  RECORD(Line,
+      (ChainWords, name, "heading"),
+      (ChainWords, value, "text"));
+  RECORD(Out,
+      (Inline<ChainOperation>, operation, ""),
+      (std::vector<Line>, summary, "time, who, what, purpose, basis and outcome"),
+      (std::vector<ChainWords>, facts, "those of its evidence"),
+      (std::vector<Hash>, ids, "those in these texts that the search can find"));
 };
 
 struct SearchChain {
@@ -135,28 +89,18 @@ struct SearchChain {
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
       .in_upgrade_mode = true};
-  struct In {
-    std::string text = {};
-    std::optional<std::uint64_t> from = {};
-    FIELDS(In){INPUT(text, "a height, or all digits of a hash or id"),
-               INPUT(from, "next_from of the answer before")};
-  };
-  struct Out {
-    std::optional<Height> block{};
-    std::optional<std::string> institution_name{};
-    std::vector<ChainOperation> operations{};
-    bool lacks_blocks = false;
-    std::optional<Height> searched_down_to{};
-    std::optional<std::uint64_t> next_from{};
-    FIELDS(Out){
-        FIELD(block, "the block of this height or hash"),
-        FIELD(institution_name, "if it is the id of an institution or of its member"),
-        FIELD(operations, kAnyLength, "only those that the member may see"),
-        FIELD(lacks_blocks, "the search needed blocks that this node does not have"),
-        FIELD(searched_down_to, "if the search for a hash has not ended: the lowest block so far"),
-        FIELD(next_from, "if the search has not ended"),
-    };
-  };
+  RECORD(In,
+      (std::string, text, "a height, or all digits of a hash or id"),
+      (std::optional<std::uint64_t>, from, "next_from of the answer before"));
+  RECORD(Out,
+      (std::optional<Height>, block, "the block of this height or hash"),
+      (std::optional<std::string>, institution_name,
+       "if it is the id of an institution or of its member"),
+      (std::vector<ChainOperation>, operations, "only those that the member may see"),
+      (bool, lacks_blocks, "the search needed blocks that this node does not have"),
+      (std::optional<Height>, searched_down_to,
+       "if the search for a hash has not ended: the lowest block so far"),
+      (std::optional<std::uint64_t>, next_from, "if the search has not ended"));
 };
 
 }  // namespace baolian::node::v1

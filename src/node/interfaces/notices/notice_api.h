@@ -42,15 +42,9 @@ struct NoticeText {
   };
 };
 
-struct NoticeTexts {
-  std::vector<NoticeText> notices{};
-  FIELDS(NoticeTexts){FIELD(notices, kAnyLength, "only those that wait")};
-};
+RECORD(NoticeTexts, (std::vector<NoticeText>, notices, "only those that wait"));
 
-struct DeliveredNotices {
-  std::uint64_t delivered = 0;
-  FIELDS(DeliveredNotices){FIELD(delivered, "by this request; the others did not wait")};
-};
+RECORD(DeliveredNotices, (std::uint64_t, delivered, "by this request; the others did not wait"));
 
 struct ListNotices {
   static constexpr Route kRoute{
@@ -59,26 +53,15 @@ struct ListNotices {
       .summary = "The notices that wait for their delivery.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again};
-  struct In {
-    std::optional<NoticeKind> kind = {};
-    std::optional<std::uint64_t> limit = {};
-    std::optional<std::string> after = {};
-    FIELDS(In){
-        INPUT(kind, "only these"),
-        INPUT(limit, "rows of a page; default 100, at most 1000", .is_positive = true),
-        INPUT(after, "`next` of the previous page"),
-    };
-  };
-  struct Out {
-    std::vector<WaitingNotice> notices{};
-    std::optional<std::string> next{};
-    std::uint64_t waiting = 0;
-    FIELDS(Out){
-        FIELD(notices, kAnyLength, "by kind, then the oldest first"),
-        FIELD(next, kAnyLength, "the list goes on"),
-        FIELD(waiting, "all notices, of any kind"),
-    };
-  };
+  RECORD(In,
+      (std::optional<NoticeKind>, kind, "only these"),
+      (std::optional<std::uint64_t>, limit, "rows of a page; default 100, at most 1000",
+       .is_positive = true),
+      (std::optional<std::string>, after, "`next` of the previous page"));
+  RECORD(Out,
+      (std::vector<WaitingNotice>, notices, "by kind, then the oldest first"),
+      (std::optional<std::string>, next, "the list goes on"),
+      (std::uint64_t, waiting, "all notices, of any kind"));
 };
 
 struct ReadNotices {
@@ -88,14 +71,9 @@ struct ReadNotices {
       .summary = "Recipients and texts of waiting notices, for printing. Delivers nothing.",
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::runs_again};
-  struct In {
-    std::optional<PersonInput> person = {};
-    std::vector<Hash> notices = {};
-    FIELDS(In){
-        INPUT(person, "all that wait for this person"),
-        INPUT(notices, "or these, at most 1000"),
-    };
-  };
+  RECORD(In,
+      (std::optional<PersonInput>, person, "all that wait for this person"),
+      (std::vector<Hash>, notices, "or these, at most 1000"));
   using Out = NoticeTexts;
 };
 
@@ -106,14 +84,9 @@ struct DeliverNotices {
       .summary = "Records that a clerk has handed notices over or posted them.",
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::kept_answer};
-  struct In {
-    std::vector<Hash> notices = {};
-    std::string form = {};
-    FIELDS(In){
-        INPUT(notices, "1 to 1000"),
-        INPUT(form, "number of the signed receipt or of the posting list", .max = 128),
-    };
-  };
+  RECORD(In,
+      (std::vector<Hash>, notices, "1 to 1000"),
+      (std::string, form, "number of the signed receipt or of the posting list", .max = 128));
   using Out = DeliveredNotices;
 };
 
@@ -125,9 +98,7 @@ struct MyNotices {
       .roles = kPerson,
       .retry = Retry::runs_again,
       .in_upgrade_mode = true};
-  struct In {
-    FIELDS(In){};
-  };
+  using In = NoInputs;
   using Out = NoticeTexts;
 };
 
@@ -139,10 +110,7 @@ struct ConfirmMyNotices {
       .roles = kPerson,
       .retry = Retry::runs_again,
       .in_upgrade_mode = true};
-  struct In {
-    std::vector<Hash> notices = {};
-    FIELDS(In){INPUT(notices, "those that were shown")};
-  };
+  RECORD(In, (std::vector<Hash>, notices, "those that were shown"));
   using Out = DeliveredNotices;
 };
 

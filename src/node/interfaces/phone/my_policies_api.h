@@ -10,75 +10,37 @@
 
 namespace baolian::node::v1 {
 
-struct OfferedConsent {
-  ConsentId consent = {};
-  InstitutionId grantee = {};
-  std::vector<contracts::Purpose> purposes = {};
-  std::vector<contracts::RecordClass> classes = {};
-  std::uint64_t level_max = 0;
-  TimeMs to_ms = {};
-  std::vector<PolicyId> policies = {};
-  bool allows_debit = false;
+RECORD(OfferedConsent,
+    (ConsentId, consent, "its id, which changes with the policies"),
+    (InstitutionId, grantee, "the insurer"),
+    (std::vector<contracts::Purpose>, purposes, "for what"),
+    (std::vector<contracts::RecordClass>, classes, "of records"),
+    (std::uint64_t, level_max, "highest level included"),
+    (TimeMs, to_ms, "when it ends"),
+    (std::vector<PolicyId>, policies, "all that it will serve"),
+    (bool, allows_debit, "one of them waits for its premium from a personal account"));
 
-  FIELDS(OfferedConsent){
-      FIELD(consent, "its id, which changes with the policies"),
-      FIELD(grantee, "the insurer"),
-      FIELD(purposes, kAnyLength, "for what"),
-      FIELD(classes, kAnyLength, "of records"),
-      FIELD(level_max, "highest level included"),
-      FIELD(to_ms, "when it ends"),
-      FIELD(policies, kAnyLength, "all that it will serve"),
-      FIELD(allows_debit, "one of them waits for its premium from a personal account"),
-  };
-};
+RECORD(OwnLiability,
+    (std::string, name, "in Chinese"),
+    (std::string, name_en, "in English"),
+    (std::uint64_t, limit_fen, "of a policy year"),
+    (Omitted<std::uint64_t>, deductible_fen, "several liabilities may share it"));
 
-struct OwnLiability {
-  std::string name = {};
-  std::string name_en = {};
-  std::uint64_t limit_fen = 0;
-  std::optional<std::uint64_t> deductible_fen = {};
-
-  FIELDS(OwnLiability){
-      FIELD(name, kAnyLength, "in Chinese"),
-      FIELD(name_en, kAnyLength, "in English"),
-      FIELD(limit_fen, "of a policy year"),
-      OMITTED_FIELD(deductible_fen, "several liabilities may share it"),
-  };
-};
-
-struct OwnPolicy {
-  PolicyId policy = {};
-  std::string insurer_name = {};
-  ProductId product = {};
-  std::string product_name = {};
-  std::string product_name_en = {};
-  std::string class_name = {};
-  std::string class_name_en = {};
-  std::string from = {};
-  std::string to = {};
-  std::string state = {};
-  std::vector<OwnLiability> liabilities = {};
-  bool has_consent = false;
-  bool consent_per_stay = false;
-  std::optional<OfferedConsent> offer = {};
-
-  FIELDS(OwnPolicy){
-      FIELD(policy, "its id"),
-      FIELD(insurer_name, kAnyLength, "the insurer"),
-      FIELD(product, "its id"),
-      FIELD(product_name, kAnyLength, "empty if this node lacks the terms"),
-      FIELD(product_name_en, kAnyLength, "in English"),
-      FIELD(class_name, kAnyLength, "class of the product"),
-      FIELD(class_name_en, kAnyLength, "in English"),
-      FIELD(from, kAnyLength, "first day of cover"),
-      FIELD(to, kAnyLength, "last day of cover"),
-      FIELD(state, kAnyLength, "active, pending, ended, lapsed, refund_due or refunded"),
-      FIELD(liabilities, kAnyLength, "the terms in short"),
-      FIELD(has_consent, "a consent for all stays serves it"),
-      FIELD(consent_per_stay, "the product needs a consent for each stay"),
-      OMITTED_FIELD(offer, "the missing consent, if the person can give it here"),
-  };
-};
+RECORD(OwnPolicy,
+    (PolicyId, policy, "its id"),
+    (std::string, insurer_name, "the insurer"),
+    (ProductId, product, "its id"),
+    (std::string, product_name, "empty if this node lacks the terms"),
+    (std::string, product_name_en, "in English"),
+    (std::string, class_name, "class of the product"),
+    (std::string, class_name_en, "in English"),
+    (std::string, from, "first day of cover"),
+    (std::string, to, "last day of cover"),
+    (std::string, state, "active, pending, ended, lapsed, refund_due or refunded"),
+    (std::vector<OwnLiability>, liabilities, "the terms in short"),
+    (bool, has_consent, "a consent for all stays serves it"),
+    (bool, consent_per_stay, "the product needs a consent for each stay"),
+    (Omitted<OfferedConsent>, offer, "the missing consent, if the person can give it here"));
 
 struct MyPolicies {
   static constexpr Route kRoute{
@@ -89,14 +51,8 @@ struct MyPolicies {
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
   };
-  struct In {
-    FIELDS(In){};
-  };
-  struct Out {
-    std::vector<OwnPolicy> policies = {};
-
-    FIELDS(Out){FIELD(policies, kAnyLength, "the latest cover first")};
-  };
+  using In = NoInputs;
+  RECORD(Out, (std::vector<OwnPolicy>, policies, "the latest cover first"));
 };
 
 struct PrepareMyConsent {
@@ -107,11 +63,7 @@ struct PrepareMyConsent {
       .roles = kPerson,
       .retry = Retry::runs_again,
   };
-  struct In {
-    PolicyId policy = {};
-
-    FIELDS(In){INPUT(policy, "id of the policy", .place = Place::path)};
-  };
+  RECORD(In, (PolicyId, policy, "id of the policy", .place = Place::path));
   struct Out {
     nlohmann::json to_sign = nullptr;
 

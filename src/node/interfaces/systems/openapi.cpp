@@ -5,8 +5,11 @@
 #include <fstream>
 #include <map>
 
-#include "node/interfaces/systems/answer_shape.h"
+#include "node/claims/hospital/discharges/bill_gate.h"
+#include "node/interfaces/systems/misfits.h"
 #include "node/regions/office/office_api.h"
+#include "node/runtime/api/node_api.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node {
 namespace {
@@ -43,22 +46,25 @@ constexpr std::string_view kOpenApiFrame = R"({
 
 /// Api answers these itself.
 std::vector<ApiRoute> unsigned_routes() {
-  const auto get = [](std::string_view path, std::string_view summary, const char* answer) {
-    return ApiRoute{.method = "GET",
-                    .path = path,
-                    .summary = summary,
-                    .roles = kAnyMember,
-                    .retry = Retry::runs_again,
-                    .answer = answer,
-                    .handler = {}};
-  };
-  return {get("/healthz", "Whether the process runs.", "ok:bool"),
-          get("/readyz", "Whether a claim can be filed now.", "...Readiness"),
-          get("/version", "The version of the program.", "version commit"),
-          get("/openapi.json", "This document.", "*:any"),
-          v1::untyped(v1::SendToOffice::kRoute, v1::inputs_of<v1::SendToOffice::In>(),
-                      api::members_of<v1::SendToOffice::Out>(), {})};
+  return {v1::described_route<v1::CheckRunning>(), v1::described_route<v1::CheckReady>(),
+          v1::described_route<v1::ShowVersion>(), v1::described_route<v1::ShowOpenApi>(),
+          v1::described_route<v1::SendToOffice>()};
 }
+
+/// What api::error_response() writes.
+RECORD(ErrorAnswer,
+    (std::string, code, "for programs: docs/reference/errors.md"),
+    (std::string, message, "what is wrong"),
+    (std::string, what_to_do, "for a person"),
+    (std::string, request_id, "for a retry; empty if the request has none yet"),
+    (v1::Omitted<std::string>, fingerprint, "of the task; send it as accept"),
+    (v1::Omitted<v1::ShownTask>, task, "the facts that stopped the request"),
+    (v1::Omitted<std::vector<BillFault>>, faults, "of a bill"));
+
+struct AnswerSchemas {
+  json by_route = json::object();
+  json by_name = json::object();
+};
 
 json described(json value, const Field& field) {
   if (!field.meaning.empty()) value["description"] = field.meaning;
@@ -170,7 +176,7 @@ void add_openapi_callers(const ApiRoute& route, json& operation) {
   if (route.records_access) operation["description"] = "The access is recorded.";
 }
 
-void add_openapi_operation(const ApiRoute& route, const Schemas& schemas, json& paths) {
+void add_openapi_operation(const ApiRoute& route, const AnswerSchemas& schemas, json& paths) {
   json out = {{"summary", route.summary}, {"security", json::array()}};
   const std::string path = openapi_path(route.path, out);
   const std::string method = route.method == "GET" ? "get" : "post";
@@ -193,7 +199,7 @@ void add_openapi_operation(const ApiRoute& route, const Schemas& schemas, json& 
   if (method == "post") out["requestBody"] = openapi_request_body(route);
   json answer = {{"description", "The answer."}};
   answer["content"][std::string(route.content_type)]["schema"] =
-      schemas.by_owner.at(route_name(route));
+      schemas.by_route.at(route_name(route));
   if (path == "/readyz") out["responses"]["503"] = answer;
   if (route.path == "/v1/accesses/*/AuditEvent") out["responses"]["201"] = answer;
   if (route.path == "/v1/accesses/*")
@@ -202,19 +208,6 @@ void add_openapi_operation(const ApiRoute& route, const Schemas& schemas, json& 
   out["responses"]["200"] = std::move(answer);
   out["responses"]["default"]["$ref"] = "#/components/responses/Error";
   paths[path][method] = std::move(out);
-}
-
-/// Adds the schemas to which `value` refers. Shapes that others only copy are left out.
-void add_used_schemas(const json& value, const json& by_name, json& used) {
-  constexpr std::string_view kPrefix = "#/components/schemas/";
-  if (value.is_structured()) {
-    for (const json& part : value) add_used_schemas(part, by_name, used);
-  } else if (value.is_string() && value.get_ref<const std::string&>().starts_with(kPrefix)) {
-    const std::string name = value.get<std::string>().substr(kPrefix.size());
-    if (used.emplace(name, by_name.at(name)).second) {
-      add_used_schemas(by_name.at(name), by_name, used);
-    }
-  }
 }
 
 /// Sorted, with one line for each part of an operation, so that changes of different routes merge.
@@ -233,31 +226,33 @@ void write_openapi(const json& value, std::size_t depth, std::string& out) {
   out.append("\n").append(depth, ' ').append("}");
 }
 
-void append_misfits(const Schemas& schemas, const std::string& file, const ApiRoute& route,
+void append_misfits(const AnswerSchemas& schemas, const std::string& file, const ApiRoute& route,
                     const std::string& answer) {
+  const std::string name = route_name(route);
   for (const std::string& misfit :
-       schemas.misfits(route_name(route), json::parse(answer, nullptr, false))) {
+       misfits(schemas.by_route.at(name), schemas.by_name, json::parse(answer, nullptr, false),
+               name + ": answer")) {
     std::ofstream(file, std::ios::app) << misfit + "\n";  // one write: nodes share the file
   }
 }
 
-Result<Schemas> schemas_of_routes(const std::vector<ApiRoute>& all) {
-  std::vector<Shape> shapes = {shared_shapes()};
+AnswerSchemas schemas_of_routes(const std::vector<ApiRoute>& all) {
+  AnswerSchemas out;
+  api::schema_of<v1::Named<"Error", ErrorAnswer>>(out.by_name);
   for (const ApiRoute& route : all) {
-    // First, so that a route's own member of this name replaces it.
-    const char* const repeated = route.retry == Retry::kept_answer ? "repeated?:bool " : "";
-    shapes.push_back({route_name(route), repeated + route.answer});
+    json& schema = out.by_route[route_name(route)] = route.answer(out.by_name);
+    if (route.retry == Retry::kept_answer) {
+      schema["properties"].emplace("repeated", api::schema::of_type("boolean"));
+    }
   }
-  return Schemas::read(shapes);
+  return out;
 }
 
-Result<std::string> openapi_document(const std::vector<ApiRoute>& all) {
-  TRY(Schemas schemas, schemas_of_routes(all));
+std::string openapi_document(const std::vector<ApiRoute>& all) {
+  const AnswerSchemas schemas = schemas_of_routes(all);
   json document = json::parse(kOpenApiFrame);
   for (const ApiRoute& route : all) add_openapi_operation(route, schemas, document["paths"]);
-  json used = json::object();
-  add_used_schemas(document, schemas.by_name, used);
-  document["components"]["schemas"] = std::move(used);
+  document["components"]["schemas"] = schemas.by_name;
   std::string out;
   write_openapi(document, 0, out);
   return out + '\n';
@@ -265,12 +260,11 @@ Result<std::string> openapi_document(const std::vector<ApiRoute>& all) {
 
 }  // namespace
 
-Result<ApiDescription> describe_routes(const std::vector<ApiRoute>& routes) {
+ApiDescription describe_routes(const std::vector<ApiRoute>& routes) {
   std::vector<ApiRoute> all = joined({routes, unsigned_routes()});
   ApiDescription out;
   if (const char* const file = std::getenv("BAOLIAN_MISFITS")) {
-    TRY(Schemas schemas, schemas_of_routes(all));
-    out.check_answer = std::bind_front(append_misfits, std::move(schemas), std::string(file));
+    out.check_answer = std::bind_front(append_misfits, schemas_of_routes(all), std::string(file));
   }
   out.openapi = std::bind_front(openapi_document, std::move(all));
   return out;

@@ -9,8 +9,6 @@ namespace baolian::node {
 
 /// For tests: if the environment has BAOLIAN_MISFITS, each answer is compared with its declaration,
 /// and the differences are appended to that file.
-/// Returns: Errc::internal for a declaration that cannot be read; outside of tests only
-/// ApiDescription::openapi does.
-Result<ApiDescription> describe_routes(const std::vector<ApiRoute>& routes);
+ApiDescription describe_routes(const std::vector<ApiRoute>& routes);
 
 }  // namespace baolian::node

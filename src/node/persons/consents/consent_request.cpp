@@ -170,13 +170,13 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
   return out;
 }
 
-json for_employee(const ApiCall& call, const ledger::Operation& operation) {
+v1::WrittenOrToSign for_employee(const ApiCall& call, const ledger::Operation& operation) {
   // Several requests of one member can wait for their signature.
   static std::atomic<std::uint64_t> prepared = 0;
   const auto used = ledger::read_as<contracts::NonceWindow>(
       call.services.state(), contracts::keys::nonce(call.member.member.signing_key));
-  json out = to_sign(call, operation);
-  out["nonce"] = std::to_string((used ? used->highest.value : 0) + 1 + prepared++ % 64);
+  v1::WrittenOrToSign out = to_sign(call, operation);
+  out.nonce = std::to_string((used ? used->highest.value : 0) + 1 + prepared++ % 64);
   return out;
 }
 

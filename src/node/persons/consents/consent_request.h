@@ -82,7 +82,7 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
                                       const Hash& about);
 
 /// As to_sign(), with a fresh nonce of the caller's key.
-json for_employee(const ApiCall& call, const ledger::Operation& operation);
+v1::WrittenOrToSign for_employee(const ApiCall& call, const ledger::Operation& operation);
 
 /// Adds "to" and, for an insurer, "serves_policy" of a new consent, or "other_consents" if other
 /// consents outlast a revocation.

@@ -5,17 +5,10 @@
 
 namespace baolian::node::v1 {
 
-struct AttestedPolicy {
-  PolicyId policy = {};
-  std::string state = {};
-  std::optional<std::string> reason = {};
-
-  FIELDS(AttestedPolicy){
-      FIELD(policy, "its id"),
-      FIELD(state, kAnyLength, "the attestor's answer"),
-      OMITTED_FIELD(reason, "unless it is confirmed"),
-  };
-};
+RECORD(AttestedPolicy,
+    (PolicyId, policy, "its id"),
+    (std::string, state, "the attestor's answer"),
+    (Omitted<std::string>, reason, "unless it is confirmed"));
 
 struct Attestations {
   std::vector<AttestedPolicy> lines = {};
@@ -27,14 +20,8 @@ struct Attestations {
   };
 };
 
-struct EnrolledIds {
-  std::vector<PolicyId> policies = {};
-  std::vector<ConsentId> consents = {};
-
-  FIELDS(EnrolledIds){
-      FIELD(policies, kAnyLength, "in the order of the list"),
-      FIELD(consents, kAnyLength, "of these policies"),
-  };
-};
+RECORD(EnrolledIds,
+    (std::vector<PolicyId>, policies, "in the order of the list"),
+    (std::vector<ConsentId>, consents, "of these policies"));
 
 }  // namespace baolian::node::v1

@@ -41,38 +41,24 @@ struct FindRecords {
       .roles = {Role::clinician},
       .retry = Retry::runs_again,
       .records_access = true};
-  struct In {
-    PersonInput person = {};
-    std::optional<std::string> emergency = {};
-    bool consented = false;
-    FIELDS(In){INPUT(person, "the patient", .is_required = true),
-               INPUT(emergency, "the reason; adds the records of other hospitals"),
-               INPUT(consented, "adds those that the patient's consents open for treatment")};
-  };
-  struct Out {
-    Height height;
-    std::vector<PatientRecord> records;
-    bool lacks_evaluators = false;
-    bool lacks_old_key = false;
-    std::uint64_t corrected = 0;
-    std::uint64_t erased = 0;
-    std::uint64_t at_others = 0;
-    std::vector<std::string> left_out;
-    bool lacks_consent = false;
-    std::uint64_t other_classes = 0;
-    FIELDS(Out){
-        FIELD(height, "at which the question is recorded"),
-        FIELD(records, kAnyLength, "the newest first"),
-        FIELD(lacks_evaluators, "the evaluators do not answer, so some years were not searched"),
-        FIELD(lacks_old_key, "records from before the evaluators were not searched"),
-        FIELD(corrected, "records left out because their report was reversed or corrected"),
-        FIELD(erased, "records left out because they are erased"),
-        FIELD(at_others, "records left out because no hospital or pharmacy keeps them"),
-        FIELD(left_out, kAnyLength, "all that the list lacks, in sentences to show with it"),
-        FIELD(lacks_consent, "with `consented`: no consent for treatment here was found"),
-        FIELD(other_classes, "records left out only because the consent lacks their class"),
-    };
-  };
+  RECORD(In,
+      (PersonInput, person, "the patient", .is_required = true),
+      (std::optional<std::string>, emergency, "the reason; adds the records of other hospitals"),
+      (bool, consented, "adds those that the patient's consents open for treatment"));
+  RECORD(Out,
+      (Height, height, "at which the question is recorded"),
+      (std::vector<PatientRecord>, records, "the newest first"),
+      (bool, lacks_evaluators, "the evaluators do not answer, so some years were not searched"),
+      (bool, lacks_old_key, "records from before the evaluators were not searched"),
+      (std::uint64_t, corrected,
+       "records left out because their report was reversed or corrected"),
+      (std::uint64_t, erased, "records left out because they are erased"),
+      (std::uint64_t, at_others, "records left out because no hospital or pharmacy keeps them"),
+      (std::vector<std::string>, left_out,
+       "all that the list lacks, in sentences to show with it"),
+      (bool, lacks_consent, "with `consented`: no consent for treatment here was found"),
+      (std::uint64_t, other_classes,
+       "records left out only because the consent lacks their class"));
 };
 
 struct TreatedDiagnosis {
@@ -89,21 +75,12 @@ struct TreatedDiagnosis {
   };
 };
 
-struct TreatmentItem {
-  std::string name;
-  std::string code;
-  std::string quantity;
-  std::string day;
-  bool returned = false;
-
-  FIELDS(TreatmentItem){
-      FIELD(name, kAnyLength, "of the drug or service"),
-      FIELD(code, kAnyLength, "as the hospital stated it"),
-      FIELD(quantity, kAnyLength, "billed units, not a dose; empty if not stated"),
-      FIELD(day, kAnyLength, "empty if not stated"),
-      FIELD(returned, "the line takes back an earlier one"),
-  };
-};
+RECORD(TreatmentItem,
+    (std::string, name, "of the drug or service"),
+    (std::string, code, "as the hospital stated it"),
+    (std::string, quantity, "billed units, not a dose; empty if not stated"),
+    (std::string, day, "empty if not stated"),
+    (bool, returned, "the line takes back an earlier one"));
 
 /// A bill without its amounts.
 struct Treatment {
@@ -125,31 +102,16 @@ struct Treatment {
   };
 };
 
-struct EmergenciesOfMember {
-  MemberId member;
-  std::uint64_t accesses = 0;
-  std::uint64_t records = 0;
+RECORD(EmergenciesOfMember,
+    (MemberId, member, "the doctor, whose name only the hospital knows"),
+    (std::uint64_t, accesses, "granted requests, and reads of copies"),
+    (std::uint64_t, records, "different ones"));
 
-  FIELDS(EmergenciesOfMember){
-      FIELD(member, "the doctor, whose name only the hospital knows"),
-      FIELD(accesses, "granted requests, and reads of copies"),
-      FIELD(records, "different ones"),
-  };
-};
-
-struct EmergenciesOfHospital {
-  InstitutionId hospital;
-  std::string hospital_name;
-  std::uint64_t accesses = 0;
-  std::vector<EmergenciesOfMember> members;
-
-  FIELDS(EmergenciesOfHospital){
-      FIELD(hospital, "whose doctors read"),
-      FIELD(hospital_name, kAnyLength, "its name"),
-      FIELD(accesses, "of all its doctors"),
-      FIELD(members, kAnyLength, "the most accesses first"),
-  };
-};
+RECORD(EmergenciesOfHospital,
+    (InstitutionId, hospital, "whose doctors read"),
+    (std::string, hospital_name, "its name"),
+    (std::uint64_t, accesses, "of all its doctors"),
+    (std::vector<EmergenciesOfMember>, members, "the most accesses first"));
 
 struct CountEmergencies {
   static constexpr Route kRoute{
@@ -159,10 +121,7 @@ struct CountEmergencies {
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
       .in_upgrade_mode = true};
-  struct In {
-    std::optional<std::string> month = {};
-    FIELDS(In){INPUT(month, "such as 2027-03; by default the present one")};
-  };
+  RECORD(In, (std::optional<std::string>, month, "such as 2027-03; by default the present one"));
   struct Out {
     std::string month;
     bool complete = true;

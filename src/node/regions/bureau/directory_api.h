@@ -17,24 +17,13 @@ struct PublishRegions {
       .summary = "Publishes the directory of regions. It replaces the whole earlier one.",
       .roles = {Role::compliance, Role::data_officer},
       .retry = Retry::by_operation};
-  struct In {
-    std::string file_base64 = {};
-    FIELDS(In){INPUT(file_base64, "the JSON file", .is_required = true)};
-  };
-  struct Out {
-    std::optional<WriteReceipt> written = {};
-    CatalogId catalog = {};
-    std::uint64_t version = 0;
-    Hash content = {};
-    std::optional<bool> unchanged = {};
-    FIELDS(Out){
-        INLINE_FIELDS(written),
-        FIELD(catalog, "id of the directory"),
-        FIELD(version, "from 1"),
-        FIELD(content, "hash of the public file"),
-        OMITTED_FIELD(unchanged, "the newest version has this content already"),
-    };
-  };
+  RECORD(In, (std::string, file_base64, "the JSON file", .is_required = true));
+  RECORD(Out,
+      (Inline<std::optional<WriteReceipt>>, written, ""),
+      (CatalogId, catalog, "id of the directory"),
+      (std::uint64_t, version, "from 1"),
+      (Hash, content, "hash of the public file"),
+      (Omitted<bool>, unchanged, "the newest version has this content already"));
 };
 
 }  // namespace baolian::node::v1

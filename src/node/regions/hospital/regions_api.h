@@ -58,30 +58,16 @@ struct FetchHomeLetters {
               .max = regions::kFormBytesMax),
     };
   };
-  struct Out {
-    std::vector<regions::PrintedLetter> letters = {};
-    std::vector<regions::MissingLetter> letters_missing = {};
-
-    FIELDS(Out){
-        FIELD(letters, kAnyLength, "in the order of payers"),
-        FIELD(letters_missing, kAnyLength, "of insurers that gave none"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<regions::PrintedLetter>, letters, "in the order of payers"),
+      (std::vector<regions::MissingLetter>, letters_missing, "of insurers that gave none"));
 };
 
-struct WaitingExport {
-  EncounterId stay = {};
-  std::string region = {};
-  TimeMs since_ms = {};
-  std::string waits_for = {};
-
-  FIELDS(WaitingExport){
-      FIELD(stay, "its id"),
-      FIELD(region, kAnyLength, "the code of its home"),
-      FIELD(since_ms, "when it began to wait"),
-      SHAPED_FIELD(waits_for, "'office'|'clerk'", "clerk: the office has rejected the bill"),
-  };
-};
+RECORD(WaitingExport,
+    (EncounterId, stay, "its id"),
+    (std::string, region, "the code of its home"),
+    (TimeMs, since_ms, "when it began to wait"),
+    (OneOf<"office|clerk">, waits_for, "clerk: the office has rejected the bill"));
 
 struct ListRegions {
   static constexpr Route kRoute{
@@ -92,37 +78,20 @@ struct ListRegions {
       .retry = Retry::runs_again,
       .allows_token = true,
   };
-  struct In {
-    FIELDS(In){};
-  };
-  struct Out {
-    ChainId chain_id = {};
-    std::vector<node::regions::Region> regions = {};
-    std::vector<WaitingExport> waiting = {};
-    std::optional<node::regions::Region> own_entry = {};
-
-    FIELDS(Out){
-        FIELD(chain_id, "of this node; a home is any other region with an office"),
-        FIELD(regions, kAnyLength, "by code"),
-        FIELD(waiting, kAnyLength, "the oldest first"),
-        FIELD(own_entry, "at an office: what the directories of other regions need"),
-    };
-  };
+  using In = NoInputs;
+  RECORD(Out,
+      (ChainId, chain_id, "of this node; a home is any other region with an office"),
+      (std::vector<node::regions::Region>, regions, "by code"),
+      (std::vector<WaitingExport>, waiting, "the oldest first"),
+      (std::optional<node::regions::Region>, own_entry,
+       "at an office: what the directories of other regions need"));
 };
 
-struct StayDifference {
-  EncounterId stay = {};
-  std::string stay_number = {};
-  std::int64_t credited_fen = 0;
-  std::int64_t in_accounts_fen = 0;
-
-  FIELDS(StayDifference){
-      FIELD(stay, "its id"),
-      FIELD(stay_number, kAnyLength, "as in the split"),
-      FIELD(credited_fen, "to the hospital, by the office's last split"),
-      FIELD(in_accounts_fen, "the sum of its rows in all months"),
-  };
-};
+RECORD(StayDifference,
+    (EncounterId, stay, "its id"),
+    (std::string, stay_number, "as in the split"),
+    (std::int64_t, credited_fen, "to the hospital, by the office's last split"),
+    (std::int64_t, in_accounts_fen, "the sum of its rows in all months"));
 
 struct RegionAccount {
   static constexpr std::string_view kSchema = "RegionAccount";
@@ -158,21 +127,12 @@ struct RegionAccount {
   };
 };
 
-struct RegionAccountList {
-  std::string month = {};
-  std::string due = {};
-  std::string currency = {};
-  bool is_office = false;
-  std::vector<RegionAccount> accounts = {};
-
-  FIELDS(RegionAccountList){
-      FIELD(month, kAnyLength, "such as 2026-03"),
-      FIELD(due, kAnyLength, "the last day for the transfers"),
-      FIELD(currency, kAnyLength, "ISO 4217"),
-      FIELD(is_office, "this node pays the sums"),
-      FIELD(accounts, kAnyLength, "by region"),
-  };
-};
+RECORD(RegionAccountList,
+    (std::string, month, "such as 2026-03"),
+    (std::string, due, "the last day for the transfers"),
+    (std::string, currency, "ISO 4217"),
+    (bool, is_office, "this node pays the sums"),
+    (std::vector<RegionAccount>, accounts, "by region"));
 
 struct ListRegionAccounts {
   static constexpr Route kRoute{
@@ -184,11 +144,7 @@ struct ListRegionAccounts {
       .retry = Retry::runs_again,
       .records_access = true,
   };
-  struct In {
-    std::optional<std::string> month = {};
-
-    FIELDS(In){INPUT(month, "such as 2026-03; default: this month")};
-  };
+  RECORD(In, (std::optional<std::string>, month, "such as 2026-03; default: this month"));
   using Out = RegionAccountList;
 };
 
@@ -202,21 +158,12 @@ struct NoteRegionTransfer {
       .retry = Retry::kept_answer,
       .is_known_by_content = true,
   };
-  struct In {
-    std::string month = {};
-    std::string party = {};
-    std::string reference = {};
-    std::optional<std::uint64_t> amount_fen = {};
-    bool hospital_pays = false;
-
-    FIELDS(In){
-        INPUT(month, "such as 2026-03", .is_required = true),
-        INPUT(party, "`party` or `name` of the account", .is_required = true),
-        INPUT(reference, "of the bank", .is_required = true, .max = 128),
-        INPUT(amount_fen, "what was transferred for this month in all"),
-        INPUT(hospital_pays, "that amount went from the hospital to the office"),
-    };
-  };
+  RECORD(In,
+      (std::string, month, "such as 2026-03", .is_required = true),
+      (std::string, party, "`party` or `name` of the account", .is_required = true),
+      (std::string, reference, "of the bank", .is_required = true, .max = 128),
+      (std::optional<std::uint64_t>, amount_fen, "what was transferred for this month in all"),
+      (bool, hospital_pays, "that amount went from the hospital to the office"));
   using Out = RegionAccountList;
 };
 

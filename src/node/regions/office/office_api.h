@@ -17,19 +17,11 @@ struct SendToOffice {
       .roles = kAnyMember,
       .retry = Retry::runs_again,
   };
-  struct In {
-    std::string message = {};
-    Salt salt = {};
-    std::string evidence = {};
-    std::string genesis = {};
-
-    FIELDS(In){
-        INPUT(message, "a JSON text", .is_required = true),
-        INPUT(salt, "of the commitment to the message", .is_required = true),
-        INPUT(evidence, "the evidence file of its records.export", .is_required = true),
-        INPUT(genesis, "the genesis file of the hospital's chain", .is_required = true),
-    };
-  };
+  RECORD(In,
+      (std::string, message, "a JSON text", .is_required = true),
+      (Salt, salt, "of the commitment to the message", .is_required = true),
+      (std::string, evidence, "the evidence file of its records.export", .is_required = true),
+      (std::string, genesis, "the genesis file of the hospital's chain", .is_required = true));
   using Out = regions::SignedAnswer;
 };
 

@@ -10,6 +10,7 @@
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
+#include "node/runtime/api/node_api.h"
 #include "node/runtime/api/served_member.h"
 #include "node/runtime/base/upgrade_mode.h"
 #include "node/runtime/base/version.h"
@@ -241,26 +242,14 @@ std::vector<ApiRoute> resource_routes() {
 }
 
 std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
-  const ApiRoute list = {
-      .method = "GET",
-      .path = "/v1/routes",
-      .summary = "All routes that need a signature.",
-      .roles = kAnyMember,
-      .retry = Retry::runs_again,
-      .in_upgrade_mode = true,
-      .answer = "routes:[{method path summary records_access:bool allows_token:bool roles:[Role]}]",
-      .handler = {}};
-  std::vector<ApiRoute> out = joined({{list}, routes});
-  json rows = json::array();
+  std::vector<ApiRoute> out = joined({{v1::described_route<v1::ListRoutes>()}, routes});
+  v1::ListRoutes::Out list;
   for (const ApiRoute& route : out) {
-    rows.push_back({{"method", route.method},
-                    {"path", route.path},
-                    {"summary", route.summary},
-                    {"records_access", route.records_access},
-                    {"allows_token", route.allows_token},
-                    {"roles", route.roles.names()}});
+    list.routes.emplace_back(std::string(route.method), std::string(route.path),
+                             std::string(route.summary), route.records_access, route.allows_token,
+                             route.roles.list());
   }
-  out.front().handler = [text = json{{"routes", rows}}.dump()](const ApiCall&) { return text; };
+  out.front().handler = [text = api::answer_json(list).dump()](const ApiCall&) { return text; };
   return out;
 }
 
@@ -465,7 +454,7 @@ Result<void> Api::reach_min_height(const net::HttpRequest& request) {
   return reach_certified(Height{wanted}, kHeightWait);
 }
 
-Result<std::string> Api::openapi() const {
+const std::string& Api::openapi() const {
   std::call_once(openapi_made_, [this] { openapi_ = description_.openapi(); });
   return openapi_;
 }
@@ -473,22 +462,18 @@ Result<std::string> Api::openapi() const {
 /// Answers requests that need no signature.
 net::HttpResponse Api::answer_open(const net::HttpRequest& request) const {
   if (routed_method(request) != "GET") return api::method_response("GET, HEAD");
-  if (request.path == "/openapi.json") {
-    auto document = openapi();
-    if (!document) return error_response(document.error());
-    return {.body = *std::move(document)};
-  }
+  if (request.path == "/openapi.json") return {.body = openapi()};
   net::HttpResponse out;
   if (request.path == "/version") {
-    out.body = json{{"version", version_number()}, {"commit", commit_id()}}.dump();
+    out.body = api::answer_json(
+                   v1::ShowVersion::Out{std::string(version_number()), std::string(commit_id())})
+                   .dump();
     return out;
   }
   const Health health = judge(parts_.monitor.facts());
   out.status = health.is_ready ? 200 : 503;
-  out.body = json{{"ready", health.is_ready},
-                  {"reason", health.reason},
-                  {"message", health.message},
-                  {"what_to_do", health.what_to_do}}
+  out.body = api::answer_json(v1::CheckReady::Out{health.is_ready, std::string(health.reason),
+                                                  health.message, std::string(health.what_to_do)})
                  .dump();
   return out;
 }

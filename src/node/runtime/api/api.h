@@ -29,7 +29,7 @@ std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes);
 
 struct ApiDescription {
   /// Makes the document, which is slow.
-  std::function<Result<std::string>()> openapi;
+  std::function<std::string()> openapi;
   /// Sees each answer of a handler. Empty outside of tests.
   std::function<void(const ApiRoute&, const std::string& answer)> check_answer;
 };
@@ -57,7 +57,7 @@ class Api {
   /// valid signature.
   net::HttpHeaderCheck header_check();
   void stop();
-  Result<std::string> openapi() const;
+  const std::string& openapi() const;
 
  private:
   struct Job;
@@ -100,7 +100,7 @@ class Api {
   const std::vector<ApiRoute> routes_;
   const ApiDescription description_;
   mutable std::once_flag openapi_made_;
-  mutable Result<std::string> openapi_ = std::string();
+  mutable std::string openapi_;
   const TokenCheck check_token_;
   const OpenRoute open_route_;
   KeptRequests kept_{services_};

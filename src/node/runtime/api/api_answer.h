@@ -1,4 +1,4 @@
-/// Answers with a type. A struct with FIELDS (core/codec.h) is written as a JSON object. With a
+/// Answers with a type. A RECORD, or another struct with FIELDS, is written as a JSON object. With a
 /// constant `kSchema`, it has that name in the OpenAPI document.
 ///
 /// The JSON form of ledger/json.h does not fit, because it writes large numbers as texts.
@@ -6,38 +6,18 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/codec.h"
 #include "node/runtime/api/api_route.h"
+#include "node/runtime/api/record.h"
 
 namespace baolian::node::api {
 
-/// A field of an optional member that is left out when it is empty, in place of null.
-template <typename Class, typename Member>
-struct OmittedField : baolian::Field<Class, Member> {
-  static constexpr bool kIsOmitted = true;
-};
-#define OMITTED_FIELD(member, meaning)                         \
-  ::baolian::node::api::OmittedField<Self, decltype(member)> { \
-    { #member, &Self::member, {}, meaning }                    \
-  }
-/// A field whose type has a name, or fewer values, in the notation of answer_shape.h.
-template <typename Class, typename Member>
-struct ShapedField : baolian::Field<Class, Member> {
-  std::string_view shape;
-};
-#define SHAPED_FIELD(member, shape, meaning)                  \
-  ::baolian::node::api::ShapedField<Self, decltype(member)> { \
-    {#member, &Self::member, {}, meaning}, shape              \
-  }
-/// A SHAPED_FIELD of a JSON value, which is left out when it is null.
-template <typename Class>
-struct OmittedJson : ShapedField<Class, nlohmann::json> {
-  static constexpr bool kIsOmitted = true;
-};
-#define OMITTED_JSON(member, shape, meaning) \
-  ::baolian::node::api::OmittedJson<Self> { SHAPED_FIELD(member, shape, meaning) }
-/// The fields of this struct stand among those of the outer one; of an optional one, all or none.
-#define INLINE_FIELDS(member) ::baolian::field("", &Self::member, "")
+/// In a list of FIELDS: an optional member that is Omitted, and a member that is Inline.
+#define OMITTED_FIELD(member, meaning) \
+  FIELD_AS(::baolian::node::v1::Omitted<typename decltype(member)::value_type>, member, meaning)
+#define INLINE_FIELDS(member) FIELD_AS(::baolian::node::v1::Inline<decltype(member)>, member, "")
+// TEMPORARY
+#define SHAPED_FIELD(member, shape, meaning) FIELD_AS(decltype(member), member, meaning)
+#define OMITTED_JSON SHAPED_FIELD
 
 /// After FIELDS: members that only answers have, so that a stored or signed struct keeps its bytes.
 #define ANSWER_FIELDS static constexpr auto kAnswerFields = ::baolian::FieldList
@@ -48,15 +28,22 @@ void visit_answer_fields(const Visit& visit) {
   if constexpr (requires { T::kAnswerFields; }) T::kAnswerFields.apply(visit);
 }
 
-template <typename F>
-concept IsOmitted = F::kIsOmitted;
-
-void put_member(nlohmann::json& object, std::string_view name, nlohmann::json value,
-                bool is_omitted);
+/// Without a name, the members of `value` are added.
+void put_member(nlohmann::json& object, std::string_view name, nlohmann::json value);
 /// Null if it is missing; the object itself for INLINE_FIELDS.
 const nlohmann::json& member_or_null(const nlohmann::json& object, std::string_view name);
-std::string member_shape(std::string_view name, bool may_be_missing, const std::string& shape,
-                         std::string_view meaning);
+
+template <typename T>
+nlohmann::json answer_json(const T& value);
+
+template <typename Declared, typename T>
+void put_field(nlohmann::json& object, std::string_view name, const T& value) {
+  if constexpr (v1::IsOmitted<Declared>) {
+    if (value) put_member(object, name, answer_json(*value));
+  } else {
+    put_member(object, name, answer_json(value));
+  }
+}
 
 /// Ids are hexadecimal, enums their names, and a missing option is null.
 template <typename T>
@@ -73,12 +60,14 @@ nlohmann::json answer_json(const T& value) {
     auto out = nlohmann::json::array();
     for (const auto& item : value) out.push_back(answer_json(item));
     return out;
+  } else if constexpr (v1::IsMap<T>) {
+    auto out = nlohmann::json::object();
+    for (const auto& [name, item] : value) out[name] = answer_json(item);
+    return out;
   } else if constexpr (CodecStruct<T>) {
     auto out = nlohmann::json::object();
-    visit_answer_fields<T>([&](const auto&... f) {
-      (put_member(out, f.name, answer_json(value.*(f.member)),
-                  IsOmitted<std::remove_cvref_t<decltype(f)>>),
-       ...);
+    visit_answer_fields<T>([&]<typename... F>(const F&... f) {
+      (put_field<v1::TypeOf<F>>(out, f.name, value.*(f.member)), ...);
     });
     return out;
   } else {
@@ -120,6 +109,9 @@ void read_json(const nlohmann::json& from, T& out) {
   } else if constexpr (kIsVector<T>) {
     if (!from.is_array()) return;
     for (const nlohmann::json& item : from) read_json(item, out.emplace_back());
+  } else if constexpr (v1::IsMap<T>) {
+    if (!from.is_object()) return;
+    for (const auto& [name, item] : from.items()) read_json(item, out[name]);
   } else if constexpr (CodecStruct<T>) {
     visit_answer_fields<T>(
         [&](const auto&... f) { (read_member(from, f.name, out.*(f.member)), ...); });
@@ -131,72 +123,6 @@ void read_json(const nlohmann::json& from, T& out) {
                              : from.type() == nlohmann::json(T{}).type()) {
     out = from.get<T>();
   }
-}
-
-template <CodecStruct T>
-std::string members_of(bool may_be_missing = false);
-
-/// What answer_json() makes of a type, in the notation of interfaces/systems/answer_shape.h.
-template <typename T>
-std::string shape_of() {
-  if constexpr (kIsFixedBytes<T> || std::same_as<T, std::string>) {
-    return "text";
-  } else if constexpr (std::same_as<T, bool>) {
-    return "bool";
-  } else if constexpr (std::is_null_pointer_v<T>) {
-    return "null";
-  } else if constexpr (CodecEnum<T>) {
-    std::string out;
-    for (const std::string_view name : enum_names(T{})) {
-      if (!name.empty()) out.append(out.empty() ? "'" : "|'").append(name).append("'");
-    }
-    return out;
-  } else if constexpr (kIsOptional<T>) {
-    return shape_of<typename T::value_type>() + "|null";
-  } else if constexpr (kIsVector<T>) {
-    return std::string("[").append(shape_of<typename T::value_type>()).append("]");
-  } else if constexpr (requires { T::kSchema; }) {
-    return std::string(T::kSchema).append("={").append(members_of<T>()).append("}");
-  } else if constexpr (CodecStruct<T>) {
-    return std::string("{").append(members_of<T>()).append("}");
-  } else {
-    static_assert(kIsNumber<T> || std::integral<T>);
-    return "int";
-  }
-}
-
-template <typename F>
-std::string shape_of_field(const F& f, bool may_be_missing) {
-  using Member = typename F::member_type;
-  if constexpr (requires { f.shape; }) {
-    return member_shape(f.name, may_be_missing || IsOmitted<F>, std::string(f.shape), f.meaning);
-  } else if constexpr (IsOmitted<F>) {
-    return member_shape(f.name, true, shape_of<typename Member::value_type>(), f.meaning);
-  } else {
-    if constexpr (CodecStruct<Member>) {
-      if (f.name.empty()) return members_of<Member>(may_be_missing);
-    } else if constexpr (requires { Member::value_type::kFields; }) {
-      if (f.name.empty()) return members_of<typename Member::value_type>(true);
-    }
-    return member_shape(f.name, may_be_missing, shape_of<Member>(), f.meaning);
-  }
-}
-
-template <CodecStruct T>
-std::string members_of(bool may_be_missing) {
-  std::string out;
-  visit_answer_fields<T>(
-      [&](const auto&... f) { (out.append(shape_of_field(f, may_be_missing)), ...); });
-  return out;
-}
-
-/// `handler` takes an ApiCall and returns a Result of a struct with FIELDS.
-template <typename Handler>
-ApiHandler answer(Handler handler) {
-  return [handler](const ApiCall& call) -> Result<std::string> {
-    TRY(const auto value, handler(call));
-    return answer_json(value).dump();
-  };
 }
 
 }  // namespace baolian::node::api

@@ -306,25 +306,15 @@ Result<std::optional<Earlier>> find_earlier(const Services& services, const Requ
   return std::optional(Earlier{*std::move(outcome), std::move(operation)});
 }
 
-json to_sign(const ApiCall& call, const ledger::Operation& operation) {
+v1::WrittenOrToSign to_sign(const ApiCall& call, const ledger::Operation& operation) {
   call.waits_for_person = true;
-  json cosignatures = json::array();
-  for (const auto& one : operation.cosignatures) cosignatures.push_back(to_hex(encode(one)));
-  return {{"request_id", operation.request_id.hex()},
-          {"to_sign",
-           {{"kind", operation.kind},
-            {"content", to_hex(operation.content)},
-            {"institution", call.services.self.hex()},
-            {"cosignatures", cosignatures}}}};
+  v1::OperationToSign asked{operation.kind, to_hex(operation.content), call.services.self};
+  for (const auto& one : operation.cosignatures) asked.cosignatures.push_back(to_hex(encode(one)));
+  return {.request_id = operation.request_id, .to_sign = std::move(asked)};
 }
 
-json write_fields(const OperationOutcome& outcome, std::uint64_t certified_ms) {
-  return answer_json(v1::receipt_of(outcome, certified_ms));
-}
-
-void add_denial(json& out, std::uint16_t code) {
-  out["outcome"] = "denied";
-  out["code"] = std::string(contracts::code_name(code));
+v1::AccessDenial denial_of(std::uint16_t code) {
+  return {.outcome = "denied", .code = std::string(contracts::code_name(code))};
 }
 
 }  // namespace baolian::node::api

@@ -9,7 +9,7 @@
 
 #include "contracts/operations.h"
 #include "contracts/types.h"
-#include "node/runtime/api/api_route.h"
+#include "node/runtime/api/write_receipt.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/submit/submitter.h"
 
@@ -186,21 +186,18 @@ Result<Written<Content>> write_once(const Services& services, const Content& con
   return Written<Content>{std::move(outcome), content, /*repeated=*/false};
 }
 
-/// The common fields of responses to writes.
-json write_fields(const OperationOutcome& outcome, std::uint64_t certified_ms);
 template <typename Content>
-json write_fields(const Written<Content>& written, std::uint64_t certified_ms) {
-  json out = write_fields(written.outcome, certified_ms);
-  if (written.repeated) out["repeated"] = true;
+v1::WriteReceipt receipt_of(const Written<Content>& written, std::uint64_t certified_ms) {
+  v1::WriteReceipt out = v1::receipt_of(written.outcome, certified_ms);
+  if (written.repeated) out.repeated = true;
   return out;
 }
 
-/// The response with an operation for a person's device to cosign: {"request_id", "to_sign":
-/// {"kind", "content", "institution", "cosignatures"}}. The operation is not sent yet; the client
-/// returns it with POST /v1/operations.
-json to_sign(const ApiCall& call, const ledger::Operation& operation);
+/// The answer with an operation for a person's device to cosign. The operation is not sent yet;
+/// the client returns it with POST /v1/operations.
+v1::WrittenOrToSign to_sign(const ApiCall& call, const ledger::Operation& operation);
 
-/// The chain refused an access: its code and the outcome "denied".
-void add_denial(json& out, std::uint16_t code);
+/// The chain refused an access with this code.
+v1::AccessDenial denial_of(std::uint16_t code);
 
 }  // namespace baolian::node::api

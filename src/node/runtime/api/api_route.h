@@ -1,5 +1,5 @@
 /// A route of the HTTPS API, as the checks of roles and fields, GET /v1/routes and the OpenAPI
-/// document read it. A new one is made from a declaration with types (typed_route.h).
+/// document read it. Each is made from a declaration with types (typed_route.h).
 #pragma once
 
 #include <chrono>
@@ -75,11 +75,11 @@ class Roles {
   bool allow(const contracts::MemberState& member) const;
   /// Returns: Errc::not_authorized, with the roles that would be allowed.
   Result<void> require(const contracts::MemberState& member) const;
+  std::vector<Role> list() const;
 
  private:
   explicit constexpr Roles(std::uint32_t bits) : bits_(bits) {}
   static constexpr std::uint32_t bit(Role role) { return 1U << static_cast<unsigned>(role); }
-  std::vector<Role> list() const;
 
   std::uint32_t bits_ = 0;
 };
@@ -142,13 +142,16 @@ Fields operator+(Fields left, const Fields& right);
 /// Returns the JSON text of the answer.
 using ApiHandler = std::function<Result<std::string>(const ApiCall&)>;
 
+/// Returns the JSON Schema of an answer, and adds the types that have a name to `by_name`.
+using AnswerSchema = nlohmann::json (*)(nlohmann::json& by_name);
+
 struct ApiRoute {
   std::string_view method;
   std::string_view path;  ///< "/v1/claims/*": a star matches one segment
   std::string_view summary;
   Roles roles;  ///< the handler may require more, for example a member of a bureau
   DeclaredRetry retry;
-  Fields segments = {};  ///< the stars of a typed route's path
+  Fields segments = {};  ///< the stars of the path
   Fields parameters = {};
   Fields members = {};
   bool takes_file = false;  ///< the body is JSON or XML with rules of its own
@@ -168,8 +171,7 @@ struct ApiRoute {
   /// It also works while the chain has an older protocol version, because it does no business.
   bool in_upgrade_mode = false;
   std::string_view content_type = "application/json";  ///< of the answer
-  /// The members of the answer, in the notation of interfaces/systems/answer_shape.h.
-  std::string answer = {};
+  AnswerSchema answer = nullptr;
   ApiHandler handler;
 
   bool has_path(const std::vector<std::string>& asked) const;

@@ -68,7 +68,7 @@ Result<void> check_value(const Input& outer, const json& whole) {
     const auto [input, value] = all[i];
     if (value->is_string()) {
       TRY(check_text(*input, value->get_ref<const std::string&>()));
-    } else if (value->is_number()) {
+    } else if (value->is_number() && input->field.kind != Field::list) {
       TRY(check_number(*input, value->get<std::uint64_t>()));
     } else if (value->is_array()) {
       for (const json& item : *value) all.emplace_back(input, &item);
@@ -145,7 +145,8 @@ Result<json> input_values(const Route& route, const Inputs& inputs, const net::H
   return out;
 }
 
-ApiRoute untyped(const Route& route, const Inputs& inputs, std::string answer, ApiHandler handler) {
+ApiRoute api_route(const Route& route, const Inputs& inputs, AnswerSchema answer,
+                   ApiHandler handler) {
   ApiRoute out{.method = route.method,
                .path = route.path,
                .summary = route.summary,
@@ -159,7 +160,8 @@ ApiRoute untyped(const Route& route, const Inputs& inputs, std::string answer, A
                .names_its_height = route.names_its_height,
                .allows_token = route.allows_token,
                .in_upgrade_mode = route.in_upgrade_mode,
-               .answer = std::move(answer),
+               .content_type = route.content_type,
+               .answer = answer,
                .handler = std::move(handler)};
   for (const Input& input : inputs) {
     const Place place = place_of(route, input);

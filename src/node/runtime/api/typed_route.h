@@ -4,11 +4,7 @@
 ///   struct Leave {
 ///     static constexpr Route kRoute{.method = "POST", .path = "/v1/stays/*/leave",
 ///         .summary = "...", .roles = {Role::data_officer}, .retry = Retry::kept_answer};
-///     struct In {
-///       EncounterId stay = {};
-///       bool above_bill = false;
-///       FIELDS(In){INPUT(stay, "its id", .place = Place::path), INPUT(above_bill, "...")};
-///     };
+///     RECORD(In, (EncounterId, stay, "its id", .place = Place::path), (bool, above_bill, "..."));
 ///     using Out = Split;
 ///   };
 ///   Result<Split> leave(const ApiCall&, const v1::Leave::In&);
@@ -21,7 +17,7 @@
 /// The templates only list and copy members. All rules are in typed_route.cpp, for the build time.
 #pragma once
 
-#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/json_schema.h"
 
 namespace baolian::node::v1 {
 
@@ -40,41 +36,25 @@ struct Route {
   bool names_its_height = false;
   bool allows_token = false;
   bool in_upgrade_mode = false;
+  std::string_view content_type = "application/json";
 };
 
 /// For the FIELD of a text or a list in an answer, which is never encoded.
 inline constexpr Limits kAnyLength = at_most(UINT32_MAX);
 
-enum class Place : std::uint8_t {
-  usual,  ///< the JSON body; the query of a route that has none
-  query,
-  path,  ///< the next star
+struct NoInputs {
+  FIELDS(NoInputs){};
 };
 
-struct InputRule {
-  Place place = Place::usual;
-  bool is_required = false;
-  bool is_positive = false;
-  std::uint64_t max = 0;         ///< of a number, or of the bytes of a text; 0: none
-  bool is_also_in_body = false;  ///< of the path: the body may repeat it, and that is not read
-};
+/// In the FIELDS of an `In` that has a default or a method: a member, its description, and members
+/// of InputRule.
+#define INPUT(member, ...) FIELD_AS(decltype(member), member, __VA_ARGS__)
+#define NAMED_INPUT(name, member, meaning, ...) \
+  ::baolian::node::v1::declared_field<decltype(member)>(name, &Self::member, meaning, {__VA_ARGS__})
 
-template <typename Class, typename Member>
-struct InputField : baolian::Field<Class, Member> {
-  InputRule rule;
-};
-/// A member of `In`, its description, and members of InputRule. It is a text, std::uint64_t, bool,
-/// id, enum, struct of INPUTs, a list of texts, ids, enums or structs, or an optional one of these.
+/// A member of `In` without its type. That is a text, std::uint64_t, bool, id, enum, OneOf,
+/// AnyObject, a struct of inputs, a list of all these but numbers, or an optional one.
 /// A large text of the body is a std::string_view, which is valid as long as the body.
-#define NAMED_INPUT(name, member, meaning, ...)             \
-  ::baolian::node::v1::InputField<Self, decltype(member)> { \
-    {name, &Self::member, {}, meaning}, { __VA_ARGS__ }     \
-  }
-/// The inputs of this struct stand among those of the outer one.
-#define INLINE_INPUTS(member) NAMED_INPUT("", member, "", )
-#define INPUT(member, ...) NAMED_INPUT(#member, member, __VA_ARGS__, )
-
-/// An InputField without its type.
 struct Input {
   Field field;
   InputRule rule;
@@ -89,7 +69,17 @@ const Inputs& inputs_of();
 
 template <typename T>
 void describe_type(Input& out) {
-  if constexpr (kIsOptional<T>) {
+  if constexpr (IsInline<T>) {
+    describe_type<typename Declared<T>::Inlined>(out);
+  } else if constexpr (IsNamed<T>) {
+    describe_type<typename Declared<T>::Unnamed>(out);
+  } else if constexpr (IsOneOf<T>) {
+    out.names = api::words_of(Declared<T>::kWords);
+  } else if constexpr (std::same_as<T, AnyObject>) {
+    out.field.kind = Field::object;
+  } else if constexpr (std::same_as<T, std::vector<nlohmann::json>>) {
+    out.field.kind = Field::list;
+  } else if constexpr (kIsOptional<T>) {
     describe_type<typename T::value_type>(out);
   } else if constexpr (kIsVector<T>) {
     static_assert(!std::integral<typename T::value_type>);
@@ -98,9 +88,7 @@ void describe_type(Input& out) {
   } else if constexpr (kIsFixedBytes<T>) {
     out.id_bytes = T::kSize;
   } else if constexpr (CodecEnum<T>) {
-    for (const std::string_view name : enum_names(T{})) {
-      if (!name.empty()) out.names.push_back(name);
-    }
+    out.names = api::names_of<T>();
   } else if constexpr (CodecStruct<T>) {
     out.field.kind = Field::object;
     out.members = &inputs_of<T>();
@@ -116,14 +104,14 @@ void describe_type(Input& out) {
 }
 
 Input& add_input(Inputs& inputs, std::string_view name, std::string_view meaning, InputRule rule);
-/// With the members of INLINE_INPUTS in their place.
+/// With the members of Inline inputs in their place.
 Inputs flattened(const Inputs& inputs);
 
 template <typename In>
 const Inputs& inputs_of() {
   static const Inputs kInputs = visit_fields<In>([]<typename... F>(const F&... f) {
     Inputs out;
-    (describe_type<typename F::member_type>(add_input(out, f.name, f.meaning, f.rule)), ...);
+    (describe_type<TypeOf<F>>(add_input(out, f.name, f.meaning, f.rule)), ...);
     return flattened(out);
   });
   return kInputs;
@@ -147,7 +135,15 @@ Result<typename R::In> parse(const net::HttpRequest& http, const std::vector<std
   return in;
 }
 
-ApiRoute untyped(const Route& route, const Inputs& inputs, std::string answer, ApiHandler handler);
+ApiRoute api_route(const Route& route, const Inputs& inputs, AnswerSchema answer,
+                   ApiHandler handler);
+
+/// For the OpenAPI document, if other code answers the route.
+template <typename R>
+ApiRoute described_route(ApiHandler handler = {}) {
+  return api_route(R::kRoute, inputs_of<typename R::In>(), api::answer_schema<typename R::Out>,
+                   std::move(handler));
+}
 
 /// `handler` takes the ApiCall and an R::In, and returns a Result of R::Out. If a tree of the
 /// answer would take too much memory, it returns the JSON text of an R::Out.
@@ -156,13 +152,13 @@ ApiRoute route(Handler handler) {
   const auto run = [handler](const ApiCall& call) -> Result<std::string> {
     TRY(const auto in, parse<R>(call.http, call.path, call.body));
     if constexpr (!std::same_as<decltype(handler(call, in)), Result<std::string>>) {
-      TRY(const typename R::Out out, handler(call, in));
+      TRY(const Value<typename R::Out> out, handler(call, in));
       return api::answer_json(out).dump();
     } else {
       return handler(call, in);
     }
   };
-  return untyped(R::kRoute, inputs_of<typename R::In>(), api::members_of<typename R::Out>(), run);
+  return described_route<R>(run);
 }
 
 struct Request {
@@ -191,15 +187,9 @@ typename R::Out answer_of(const nlohmann::json& answer) {
   return out;
 }
 
-struct PersonInput {
-  std::optional<std::string> value = {};
-  std::optional<std::string> system = {};
-
-  FIELDS(PersonInput){
-      INPUT(value, "the person's number"),
-      INPUT(system, "as in a FHIR identifier; not read"),
-  };
-};
+RECORD(PersonInput,
+    (std::optional<std::string>, value, "the person's number"),
+    (std::optional<std::string>, system, "as in a FHIR identifier; not read"));
 
 /// The id in the input `name`; zeros if that is missing or empty.
 template <typename Id>

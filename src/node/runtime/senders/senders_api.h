@@ -54,34 +54,17 @@ struct ListSenders {
       .allows_token = true,
       .in_upgrade_mode = true,
   };
-  struct In {
-    std::string name = {};
-
-    FIELDS(In){INPUT(name, "only this sender")};
-  };
-  struct Out {
-    std::vector<Sender> senders = {};
-
-    FIELDS(Out){FIELD(senders, kAnyLength, "at most 1,000")};
-  };
+  RECORD(In, (std::string, name, "only this sender"));
+  RECORD(Out, (std::vector<Sender>, senders, "at most 1,000"));
 };
 
-struct LayoutInput {
-  std::vector<std::string> heading = {};
-  std::string columns = {};
-  std::string rows = {};
-  std::string sheet = {};
-  std::string purpose = {};
-
-  FIELDS(LayoutInput){
-      INPUT(heading, "the cells of the table's heading"),
-      INPUT(columns, "as --columns", .max = 4'096),
-      INPUT(rows, "as --rows, without the numbers of lines below the heading", .max = 4'096),
-      INPUT(sheet, "as --sheet", .max = 255),
-      INPUT(purpose, "needed: that of a list's preview, or `log` for access logs and visits",
-            .max = 32),
-  };
-};
+RECORD(LayoutInput,
+    (std::vector<std::string>, heading, "the cells of the table's heading"),
+    (std::string, columns, "as --columns", .max = 4'096),
+    (std::string, rows, "as --rows, without the numbers of lines below the heading", .max = 4'096),
+    (std::string, sheet, "as --sheet", .max = 255),
+    (std::string, purpose,
+     "needed: that of a list's preview, or `log` for access logs and visits", .max = 32));
 
 struct SaveSender {
   static constexpr Route kRoute{
@@ -92,19 +75,11 @@ struct SaveSender {
       .retry = Retry::kept_answer,
       .in_upgrade_mode = true,
   };
-  struct In {
-    std::string name = {};
-    std::string encoding = {};
-    std::optional<MemberId> member = {};
-    std::optional<LayoutInput> layout = {};
-
-    FIELDS(In){
-        INPUT(name, "of the sender", .is_required = true, .max = 255),
-        INPUT(encoding, "of all its files and syslog messages, such as GB18030", .max = 32),
-        INPUT(member, "whose files are this sender's unless they name another"),
-        INPUT(layout, "replaces the options for this heading and purpose"),
-    };
-  };
+  RECORD(In,
+      (std::string, name, "of the sender", .is_required = true, .max = 255),
+      (std::string, encoding, "of all its files and syslog messages, such as GB18030", .max = 32),
+      (std::optional<MemberId>, member, "whose files are this sender's unless they name another"),
+      (std::optional<LayoutInput>, layout, "replaces the options for this heading and purpose"));
   using Out = Sender;
 };
 
@@ -117,16 +92,8 @@ struct RemoveSender {
       .retry = Retry::kept_answer,
       .in_upgrade_mode = true,
   };
-  struct In {
-    std::string name = {};
-
-    FIELDS(In){INPUT(name, "of the sender", .is_required = true, .max = 255)};
-  };
-  struct Out {
-    bool removed = false;
-
-    FIELDS(Out){FIELD(removed, "false: there was no such sender")};
-  };
+  RECORD(In, (std::string, name, "of the sender", .is_required = true, .max = 255));
+  RECORD(Out, (bool, removed, "false: there was no such sender"));
 };
 
 }  // namespace baolian::node::v1

@@ -10,23 +10,13 @@ namespace baolian::node::v1 {
 #define ACCEPT_INPUT \
   INPUT(accept, "the `fingerprint` of the refusal, once a person has seen its facts")
 
-struct ListedTask {
-  std::string id = {};
-  std::string kind = {};
-  Hash subject = {};
-  std::string label = {};
-  std::string summary = {};
-  std::vector<Held> holds = {};
-
-  FIELDS(ListedTask){
-      FIELD(id, kAnyLength, "kind and subject"),
-      FIELD(kind, kAnyLength, "such as `order_unknown`"),
-      FIELD(subject, "the id of its stay, claim, order or message; zeros: the whole node"),
-      FIELD(label, kAnyLength, "how staff know the subject, such as a stay's number"),
-      FIELD(summary, kAnyLength, "what is the matter, in English"),
-      FIELD(holds, kAnyLength, "what waits for it"),
-  };
-};
+RECORD(ListedTask,
+    (std::string, id, "kind and subject"),
+    (std::string, kind, "such as `order_unknown`"),
+    (Hash, subject, "the id of its stay, claim, order or message; zeros: the whole node"),
+    (std::string, label, "how staff know the subject, such as a stay's number"),
+    (std::string, summary, "what is the matter, in English"),
+    (std::vector<Held>, holds, "what waits for it"));
 
 struct ShownTask {
   static constexpr std::string_view kSchema = "Task";
@@ -67,15 +57,9 @@ struct ListTasks {
         INPUT(limit, "rows; default 100", .is_positive = true, .max = 1000),
     };
   };
-  struct Out {
-    std::vector<ListedTask> tasks = {};
-    std::optional<std::string> next = {};
-
-    FIELDS(Out){
-        FIELD(tasks, kAnyLength, "by kind"),
-        FIELD(next, kAnyLength, "for `after`; null on the last page"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<ListedTask>, tasks, "by kind"),
+      (std::optional<std::string>, next, "for `after`; null on the last page"));
 };
 
 struct ShowTask {
@@ -86,11 +70,8 @@ struct ShowTask {
       .roles = kAnyMember,
       .retry = Retry::runs_again,
   };
-  struct In {
-    std::string task = {};
-
-    FIELDS(In){INPUT(task, "its id; eight digits of the subject suffice", .place = Place::path)};
-  };
+  RECORD(In,
+      (std::string, task, "its id; eight digits of the subject suffice", .place = Place::path));
   using Out = ShownTask;
 };
 
@@ -102,32 +83,16 @@ struct AnswerTask {
       .roles = kAnyMember,
       .retry = Retry::runs_again,
   };
-  struct In {
-    std::string task = {};
-    Hash accept = {};
-    std::string choice = {};
-    std::string note = {};
-
-    FIELDS(In){
-        INPUT(task, "its id", .place = Place::path),
-        INPUT(accept, "its `fingerprint`", .is_required = true),
-        INPUT(choice, "one of its `choices`; needed if it has several", .max = 64),
-        INPUT(note, "the reason, for later readers", .max = 1000),
-    };
-  };
-  struct Out {
-    std::string id = {};
-    std::string choice = {};
-    MemberId member = {};
-    TimeMs at_ms = {};
-
-    FIELDS(Out){
-        FIELD(id, kAnyLength, "of the task"),
-        FIELD(choice, kAnyLength, "that counts"),
-        FIELD(member, "who answered first"),
-        FIELD(at_ms, "when"),
-    };
-  };
+  RECORD(In,
+      (std::string, task, "its id", .place = Place::path),
+      (Hash, accept, "its `fingerprint`", .is_required = true),
+      (std::string, choice, "one of its `choices`; needed if it has several", .max = 64),
+      (std::string, note, "the reason, for later readers", .max = 1000));
+  RECORD(Out,
+      (std::string, id, "of the task"),
+      (std::string, choice, "that counts"),
+      (MemberId, member, "who answered first"),
+      (TimeMs, at_ms, "when"));
 };
 
 }  // namespace baolian::node::v1

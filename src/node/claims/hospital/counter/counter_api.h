@@ -32,29 +32,15 @@ struct ReportedSplit {
   };
 };
 
-struct NamedPreview {
-  Preview preview = {};
-  std::string patient_name = {};
+RECORD(NamedPreview,
+    (Inline<Preview>, preview, ""),
+    (std::string, patient_name, "as on the bill; may be empty"));
 
-  FIELDS(NamedPreview){
-      INLINE_FIELDS(preview),
-      FIELD(patient_name, kAnyLength, "as on the bill; may be empty"),
-  };
-};
-
-struct StayClaim {
-  ClaimId claim = {};
-  std::string insurer_name = {};
-  std::string state = {};
-  std::optional<std::uint64_t> payable_fen = {};
-
-  FIELDS(StayClaim){
-      FIELD(claim, "its id"),
-      FIELD(insurer_name, kAnyLength, "as on the chain"),
-      FIELD(state, kAnyLength, "of the claim"),
-      OMITTED_FIELD(payable_fen, "the payout that stands"),
-  };
-};
+RECORD(StayClaim,
+    (ClaimId, claim, "its id"),
+    (std::string, insurer_name, "as on the chain"),
+    (std::string, state, "of the claim"),
+    (Omitted<std::uint64_t>, payable_fen, "the payout that stands"));
 
 struct Stay {
   static constexpr std::string_view kSchema = "Stay";
@@ -96,17 +82,10 @@ struct Stay {
   };
 };
 
-struct UnclassifiedItem {
-  std::uint64_t item = 0;
-  std::string name = {};
-  std::uint64_t amount_fen = 0;
-
-  FIELDS(UnclassifiedItem){
-      FIELD(item, "its place in the bill, from 0"),
-      FIELD(name, kAnyLength, "as in the bill"),
-      FIELD(amount_fen, "of the item"),
-  };
-};
+RECORD(UnclassifiedItem,
+    (std::uint64_t, item, "its place in the bill, from 0"),
+    (std::string, name, "as in the bill"),
+    (std::uint64_t, amount_fen, "of the item"));
 
 /// What a cashier needs of a bill: no diagnoses, and only the items that lack something.
 struct BillSummary {
@@ -173,19 +152,11 @@ struct AskCover {
       .retry = Retry::runs_again,
       .allows_token = true,
   };
-  struct In {
-    PersonInput person = {};
-    std::optional<std::string> day = {};
-    std::string number = {};
-    RegionInput home = {};
-
-    FIELDS(In){
-        INPUT(person, "the patient", .is_required = true),
-        INPUT(day, "such as 2026-11-22; default: today"),
-        INPUT(number, "of the stay, if it has one"),
-        INLINE_INPUTS(home),
-    };
-  };
+  RECORD(In,
+      (PersonInput, person, "the patient", .is_required = true),
+      (std::optional<std::string>, day, "such as 2026-11-22; default: today"),
+      (std::string, number, "of the stay, if it has one"),
+      (Inline<RegionInput>, home, ""));
   using Out = Cover;
 };
 
@@ -211,7 +182,7 @@ struct PreviewBill {
 
     FIELDS(In){
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
-        INLINE_INPUTS(home),
+        INLINE_FIELDS(home),
         INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
         BILL_VERSION_INPUT,
         SENDER_INPUTS,
@@ -251,7 +222,7 @@ struct Settle {
         INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
         ACCEPT_INPUT,
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
-        INLINE_INPUTS(home),
+        INLINE_FIELDS(home),
         INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
         BILL_VERSION_INPUT,
         SENDER_INPUTS,
@@ -335,15 +306,9 @@ struct Leave {
               .max = contracts::kExpenseMax),
     };
   };
-  struct Out {
-    Split split = {};
-    std::optional<bool> unchanged = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(split),
-        OMITTED_FIELD(unchanged, "true: this receipt was recorded before, so no money was booked"),
-    };
-  };
+  RECORD(Out,
+      (Inline<Split>, split, ""),
+      (Omitted<bool>, unchanged, "true: this receipt was recorded before, so no money was booked"));
 };
 
 struct ListStays {
@@ -366,18 +331,11 @@ struct ListStays {
         INPUT(after, "`next` of the page before"),
     };
   };
-  struct Out {
-    std::vector<Stay> stays = {};
-    std::optional<std::string> next = {};
-    std::optional<bool> has_unread_files = {};
-
-    FIELDS(Out){
-        FIELD(stays, kAnyLength, "one page"),
-        FIELD(next, "for `after`; null on the last page"),
-        OMITTED_FIELD(has_unread_files,
-                      "with `open`: true if further stays may be open; see /v1/rejected-stays"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<Stay>, stays, "one page"),
+      (std::optional<std::string>, next, "for `after`; null on the last page"),
+      (Omitted<bool>, has_unread_files,
+       "with `open`: true if further stays may be open; see /v1/rejected-stays"));
 };
 
 struct FindStays {
@@ -391,32 +349,17 @@ struct FindStays {
       .roles = {Role::clinician, Role::data_officer},
       .retry = Retry::runs_again,
   };
-  struct In {
-    std::optional<PersonInput> person = {};
-    std::optional<std::string> number = {};
-    bool all = false;
-    std::optional<std::string> name = {};
-    std::optional<std::string> code = {};
-
-    FIELDS(In){
-        INPUT(person, "the patient; or give `number`"),
-        INPUT(number, "of a stay"),
-        INPUT(all, "also stays that were reported for a wrong person"),
-        INPUT(name, "the patient's whole name, as on the bill"),
-        INPUT(code, "the verification code of a settlement sheet; for a data officer"),
-    };
-  };
-  struct Out {
-    std::vector<Stay> stays = {};
-    std::nullptr_t next = {};
-    std::optional<bool> code_holds = {};
-
-    FIELDS(Out){
-        FIELD(stays, kAnyLength, "the newest first"),
-        FIELD(next, "there is only one page"),
-        OMITTED_FIELD(code_holds, "with `code`: it is that of the split as it stands now"),
-    };
-  };
+  RECORD(In,
+      (std::optional<PersonInput>, person, "the patient; or give `number`"),
+      (std::optional<std::string>, number, "of a stay"),
+      (bool, all, "also stays that were reported for a wrong person"),
+      (std::optional<std::string>, name, "the patient's whole name, as on the bill"),
+      (std::optional<std::string>, code,
+       "the verification code of a settlement sheet; for a data officer"));
+  RECORD(Out,
+      (std::vector<Stay>, stays, "the newest first"),
+      (std::nullptr_t, next, "there is only one page"),
+      (Omitted<bool>, code_holds, "with `code`: it is that of the split as it stands now"));
 };
 
 struct ShowStay {
@@ -451,27 +394,15 @@ struct ShowPayers {
       .retry = Retry::runs_again,
       .records_access = true,
   };
-  struct In {
-    EncounterId stay = {};
-
-    FIELDS(In){
-        INPUT(stay, "id of the stay, of its bill or of one of its claims", .place = Place::path)};
-  };
-  struct Out {
-    Stay stay = {};
-    BillSummary bill = {};
-    std::string currency = {};
-    bool corrected_too_late = false;
-    Height access_height = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(stay),
-        FIELD(bill, "its newest version"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-        FIELD(corrected_too_late, "a correction came too late for the decisions"),
-        FIELD(access_height, "the block that records this access"),
-    };
-  };
+  RECORD(In,
+      (EncounterId, stay, "id of the stay, of its bill or of one of its claims",
+       .place = Place::path));
+  RECORD(Out,
+      (Inline<Stay>, stay, ""),
+      (BillSummary, bill, "its newest version"),
+      (std::string, currency, "ISO 4217"),
+      (bool, corrected_too_late, "a correction came too late for the decisions"),
+      (Height, access_height, "the block that records this access"));
 };
 
 }  // namespace baolian::node::v1

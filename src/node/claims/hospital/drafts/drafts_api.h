@@ -39,57 +39,30 @@ struct SendDraft {
         SENDER_INPUTS,
     };
   };
-  struct Out {
-    DraftId id = {};
-    std::string number = {};
-    std::string state = {};
-    bool preview_only = false;
-    bool replaces = false;
-    bool conflicts = false;
-    std::uint32_t bill_version = 0;
-
-    FIELDS(Out){
-        FIELD(id, "for `draft_id`"),
-        FIELD(number, kAnyLength, "of the stay, as written"),
-        SHAPED_FIELD(state, "'waiting'|'reported'|'cancelled'",
-                     "cancelled: it reverses a stay that has no report"),
-        FIELD(preview_only, "a pre-settlement, or the discharge lies ahead"),
-        FIELD(replaces, "it took the place of a waiting draft"),
-        FIELD(conflicts, "its stay has another version of unknown order, so a clerk must choose"),
-        FIELD(bill_version, "of the stay's reported bill; 0: it has none"),
-    };
-  };
+  RECORD(Out,
+      (DraftId, id, "for `draft_id`"),
+      (std::string, number, "of the stay, as written"),
+      (OneOf<"waiting|reported|cancelled">, state,
+       "cancelled: it reverses a stay that has no report"),
+      (bool, preview_only, "a pre-settlement, or the discharge lies ahead"),
+      (bool, replaces, "it took the place of a waiting draft"),
+      (bool, conflicts, "its stay has another version of unknown order, so a clerk must choose"),
+      (std::uint32_t, bill_version, "of the stay's reported bill; 0: it has none"));
 };
 
-struct ListedDraft {
-  DraftId id = {};
-  std::string patient_name = {};
-  std::string person = {};
-  std::string number = {};
-  std::string admitted = {};
-  std::string discharged = {};
-  std::uint64_t total_fen = 0;
-  TimeMs arrived_ms = {};
-  bool preview_only = false;
-  bool reversed = false;
-  bool replaces = false;
-  bool conflicts = false;
-
-  FIELDS(ListedDraft){
-      FIELD(id, "for `draft_id`; a newer draft has another one"),
-      FIELD(patient_name, kAnyLength, "as on the bill; may be empty"),
-      FIELD(person, kAnyLength, "the masked ID number"),
-      FIELD(number, kAnyLength, "of the stay, as written"),
-      FIELD(admitted, kAnyLength, "civil date"),
-      FIELD(discharged, kAnyLength, "civil date"),
-      FIELD(total_fen, "of all invoices"),
-      FIELD(arrived_ms, "when the node got it"),
-      FIELD(preview_only, "a pre-settlement, or the discharge lay ahead"),
-      FIELD(reversed, "all its invoices are cancelled"),
-      FIELD(replaces, "it took the place of a waiting draft"),
-      FIELD(conflicts, "its stay has another version of unknown order, so a clerk must choose"),
-  };
-};
+RECORD(ListedDraft,
+    (DraftId, id, "for `draft_id`; a newer draft has another one"),
+    (std::string, patient_name, "as on the bill; may be empty"),
+    (std::string, person, "the masked ID number"),
+    (std::string, number, "of the stay, as written"),
+    (std::string, admitted, "civil date"),
+    (std::string, discharged, "civil date"),
+    (std::uint64_t, total_fen, "of all invoices"),
+    (TimeMs, arrived_ms, "when the node got it"),
+    (bool, preview_only, "a pre-settlement, or the discharge lay ahead"),
+    (bool, reversed, "all its invoices are cancelled"),
+    (bool, replaces, "it took the place of a waiting draft"),
+    (bool, conflicts, "its stay has another version of unknown order, so a clerk must choose"));
 
 struct FindDrafts {
   static constexpr Route kRoute{
@@ -108,17 +81,10 @@ struct FindDrafts {
         INPUT(limit, "rows; default 50", .is_positive = true),
     };
   };
-  struct Out {
-    std::vector<ListedDraft> drafts = {};
-    std::uint64_t found = 0;
-    std::string currency = {};
-
-    FIELDS(Out){
-        FIELD(drafts, kAnyLength, "the newest first"),
-        FIELD(found, "their number without the limit"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<ListedDraft>, drafts, "the newest first"),
+      (std::uint64_t, found, "their number without the limit"),
+      (std::string, currency, "ISO 4217"));
 };
 
 struct DiscardDraft {
@@ -130,16 +96,8 @@ struct DiscardDraft {
       .retry = Retry::kept_answer,
       .allows_token = true,
   };
-  struct In {
-    DraftId draft = {};
-
-    FIELDS(In){INPUT(draft, "its id", .place = Place::path)};
-  };
-  struct Out {
-    DraftId id = {};
-
-    FIELDS(Out){FIELD(id, "of the removed draft")};
-  };
+  RECORD(In, (DraftId, draft, "its id", .place = Place::path));
+  RECORD(Out, (DraftId, id, "of the removed draft"));
 };
 
 }  // namespace baolian::node::v1

@@ -9,36 +9,19 @@ namespace baolian::node::v1 {
 #define BILL_VERSION_INPUT \
   INPUT(bill_version, "the reported version that it replaces; `request_conflict` for another one")
 
-struct StayOfMessage {
-  std::string number = {};
-  std::optional<EncounterId> stay = {};
-  std::string state = {};
-  std::string code = {};
+RECORD(StayOfMessage,
+    (std::string, number, "of the stay, as written; empty if it cannot be read"),
+    (Omitted<EncounterId>, stay, "its id, if it is reported"),
+    (OneOf<"draft|waiting|reported|outdated|refused">, state,
+     "of this message's version; reported: also a cancellation without a report"),
+    (std::string, code, "why it is refused; otherwise empty"));
 
-  FIELDS(StayOfMessage){
-      FIELD(number, kAnyLength, "of the stay, as written; empty if it cannot be read"),
-      OMITTED_FIELD(stay, "its id, if it is reported"),
-      SHAPED_FIELD(state, "'draft'|'waiting'|'reported'|'outdated'|'refused'",
-                   "of this message's version; reported: also a cancellation without a report"),
-      FIELD(code, kAnyLength, "why it is refused; otherwise empty"),
-  };
-};
-
-struct ListedMessage {
-  Hash id = {};
-  TimeMs arrived_ms = {};
-  MemberId sender = {};
-  std::string route = {};
-  std::vector<StayOfMessage> stays = {};
-
-  FIELDS(ListedMessage){
-      FIELD(id, "the same for a repetition"),
-      FIELD(arrived_ms, "the first time"),
-      FIELD(sender, "zeros: not known"),
-      SHAPED_FIELD(route, "'discharge'|'settle'|'draft'|'reverse'", "on which it came"),
-      FIELD(stays, kAnyLength, "of its file"),
-  };
-};
+RECORD(ListedMessage,
+    (Hash, id, "the same for a repetition"),
+    (TimeMs, arrived_ms, "the first time"),
+    (MemberId, sender, "zeros: not known"),
+    (OneOf<"discharge|settle|draft|reverse">, route, "on which it came"),
+    (std::vector<StayOfMessage>, stays, "of its file"));
 
 struct ListInbox {
   static constexpr Route kRoute{
@@ -58,15 +41,9 @@ struct ListInbox {
         INPUT(limit, "messages; default 50", .is_positive = true, .max = 1000),
     };
   };
-  struct Out {
-    std::vector<ListedMessage> messages = {};
-    std::optional<Hash> next = {};
-
-    FIELDS(Out){
-        FIELD(messages, kAnyLength, "the newest first"),
-        FIELD(next, "for `after`; null on the last page"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<ListedMessage>, messages, "the newest first"),
+      (std::optional<Hash>, next, "for `after`; null on the last page"));
 };
 
 }  // namespace baolian::node::v1

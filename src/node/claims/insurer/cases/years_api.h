@@ -6,35 +6,18 @@
 
 namespace baolian::node::v1 {
 
-struct OverpaidAmounts {
-  std::uint64_t granted_fen = 0;
-  std::uint64_t paid_fen = 0;
-  std::uint64_t overpayment_fen = 0;
-  std::uint64_t unpaid_fen = 0;
+RECORD(OverpaidAmounts,
+    (std::uint64_t, granted_fen, "for the policy year; with `money_kept` for the claim"),
+    (std::uint64_t, paid_fen, "for the same, without open bank orders"),
+    (std::uint64_t, overpayment_fen, "what the person owes once held orders are lowered"),
+    (std::uint64_t, unpaid_fen, "the open bank orders"));
 
-  FIELDS(OverpaidAmounts){
-      FIELD(granted_fen, "for the policy year; with `money_kept` for the claim"),
-      FIELD(paid_fen, "for the same, without open bank orders"),
-      FIELD(overpayment_fen, "what the person owes once held orders are lowered"),
-      FIELD(unpaid_fen, "the open bank orders"),
-  };
-};
-
-struct Overpayment {
-  ClaimId claim = {};
-  PolicyId policy = {};
-  std::string kind = {};
-  std::string reporter_name = {};
-  std::optional<OverpaidAmounts> amounts = {};
-
-  FIELDS(Overpayment){
-      FIELD(claim, "that has the case"),
-      FIELD(policy, "of that claim"),
-      FIELD(kind, kAnyLength, "of the case: overpayment, money_kept or year_differs"),
-      FIELD(reporter_name, kAnyLength, "the hospital of that claim"),
-      INLINE_FIELDS(amounts),
-  };
-};
+RECORD(Overpayment,
+    (ClaimId, claim, "that has the case"),
+    (PolicyId, policy, "of that claim"),
+    (std::string, kind, "of the case: overpayment, money_kept or year_differs"),
+    (std::string, reporter_name, "the hospital of that claim"),
+    (Inline<std::optional<OverpaidAmounts>>, amounts, ""));
 
 struct ListOverpayments {
   static constexpr Route kRoute{
@@ -55,21 +38,12 @@ struct ListOverpayments {
         INPUT(after, "`next` of the page before"),
     };
   };
-  struct Out {
-    std::vector<Overpayment> overpayments = {};
-    std::optional<ClaimId> next = {};
-    std::string currency = {};
-    bool payouts_checked = false;
-    std::optional<Height> access_height = {};
-
-    FIELDS(Out){
-        FIELD(overpayments, kAnyLength, "of this page"),
-        FIELD(next, "`after` of the next page; null at the end"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-        FIELD(payouts_checked, "false: the node is still checking, so rows may be missing"),
-        OMITTED_FIELD(access_height, "the block that records the access"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<Overpayment>, overpayments, "of this page"),
+      (std::optional<ClaimId>, next, "`after` of the next page; null at the end"),
+      (std::string, currency, "ISO 4217"),
+      (bool, payouts_checked, "false: the node is still checking, so rows may be missing"),
+      (Omitted<Height>, access_height, "the block that records the access"));
 };
 
 struct RecomputePolicy {
@@ -97,17 +71,10 @@ struct RecomputePolicy {
         INPUT(correction, "why money that was stated earlier needs no booking"),
     };
   };
-  struct Out {
-    PolicyId policy = {};
-    std::uint64_t claims = 0;
-    bool held = false;
-
-    FIELDS(Out){
-        FIELD(policy, "its id"),
-        FIELD(claims, "how many the node computes again"),
-        FIELD(held, "the year stays held until both amounts are stated as 0"),
-    };
-  };
+  RECORD(Out,
+      (PolicyId, policy, "its id"),
+      (std::uint64_t, claims, "how many the node computes again"),
+      (bool, held, "the year stays held until both amounts are stated as 0"));
 };
 
 }  // namespace baolian::node::v1

@@ -11,45 +11,22 @@
 
 namespace baolian::node::v1 {
 
-struct OneClaim {
-  ClaimId claim = {};
+RECORD(OneClaim, (ClaimId, claim, "id of the claim", .place = Place::path));
 
-  FIELDS(OneClaim){INPUT(claim, "id of the claim", .place = Place::path)};
-};
+RECORD(ClaimSteps,
+    (std::uint64_t, reported_ms, "when the stay was reported"),
+    (std::uint64_t, opened_ms, "when the insurer opened the bill; 0: not yet"),
+    (std::uint64_t, decided_ms, "of the last payable decision on the newest bill; 0: none yet"),
+    (bool, countersigned, "the hospital has countersigned that decision"),
+    (std::uint64_t, paid_ms, "when it was paid; 0: not yet"));
 
-struct ClaimSteps {
-  std::uint64_t reported_ms = 0;
-  std::uint64_t opened_ms = 0;
-  std::uint64_t decided_ms = 0;
-  bool countersigned = false;
-  std::uint64_t paid_ms = 0;
-
-  FIELDS(ClaimSteps){
-      FIELD(reported_ms, "when the stay was reported"),
-      FIELD(opened_ms, "when the insurer opened the bill; 0: not yet"),
-      FIELD(decided_ms, "of the last payable decision on the newest bill; 0: none yet"),
-      FIELD(countersigned, "the hospital has countersigned that decision"),
-      FIELD(paid_ms, "when it was paid; 0: not yet"),
-  };
-};
-
-struct TimelineEntry {
-  TimeMs time_ms = {};
-  Height height = {};
-  std::uint64_t leaf = 0;
-  std::string operation = {};
-  std::string event = {};
-  std::string institution_name = {};
-
-  FIELDS(TimelineEntry){
-      FIELD(time_ms, "of its block"),
-      FIELD(height, "of its block"),
-      FIELD(leaf, "its place in the block"),
-      FIELD(operation, kAnyLength, "its name"),
-      FIELD(event, kAnyLength, "what came of it"),
-      FIELD(institution_name, kAnyLength, "of its sender"),
-  };
-};
+RECORD(TimelineEntry,
+    (TimeMs, time_ms, "of its block"),
+    (Height, height, "of its block"),
+    (std::uint64_t, leaf, "its place in the block"),
+    (std::string, operation, "its name"),
+    (std::string, event, "what came of it"),
+    (std::string, institution_name, "of its sender"));
 
 struct LoweredPayout {
   ClaimId claim = {};
@@ -163,28 +140,14 @@ struct SearchClaims {
       .allows_token = true,
       .in_upgrade_mode = true,
   };
-  struct In {
-    SearchInput terms = {};
-    std::string after = {};
-
-    FIELDS(In){
-        INLINE_INPUTS(terms),
-        INPUT(after, "`next` of the page before"),
-    };
-  };
-  struct Out {
-    std::vector<Claim> claims = {};
-    std::optional<ClaimId> next = {};
-    std::vector<std::string> searched_by = {};
-    std::optional<Height> access_height = {};
-
-    FIELDS(Out){
-        FIELD(claims, kAnyLength, "the newest first"),
-        FIELD(next, "`after` of the next page; null at the end"),
-        FIELD(searched_by, kAnyLength, "the terms that were used"),
-        OMITTED_FIELD(access_height, "the block that records the access"),
-    };
-  };
+  RECORD(In,
+      (Inline<SearchInput>, terms, ""),
+      (std::string, after, "`next` of the page before"));
+  RECORD(Out,
+      (std::vector<Claim>, claims, "the newest first"),
+      (std::optional<ClaimId>, next, "`after` of the next page; null at the end"),
+      (std::vector<std::string>, searched_by, "the terms that were used"),
+      (Omitted<Height>, access_height, "the block that records the access"));
 };
 
 struct ShowClaim {
@@ -215,19 +178,11 @@ struct ShowTimeline {
       .in_upgrade_mode = true,
   };
   using In = OneClaim;
-  struct Out {
-    ClaimId claim = {};
-    ClaimSteps steps = {};
-    std::uint64_t first_index_here = 0;
-    std::vector<TimelineEntry> entries = {};
-
-    FIELDS(Out){
-        FIELD(claim, "its id"),
-        FIELD(steps, "when it reached each step"),
-        FIELD(first_index_here, "above 0 if this node lacks the earliest entries"),
-        FIELD(entries, kAnyLength, "the oldest first"),
-    };
-  };
+  RECORD(Out,
+      (ClaimId, claim, "its id"),
+      (ClaimSteps, steps, "when it reached each step"),
+      (std::uint64_t, first_index_here, "above 0 if this node lacks the earliest entries"),
+      (std::vector<TimelineEntry>, entries, "the oldest first"));
 };
 
 struct ExplainClaim {
@@ -255,40 +210,20 @@ struct SupplementClaim {
       .retry = Retry::by_operation,
       .allows_token = true,
   };
-  struct In {
-    ClaimId claim = {};
-    std::string content_base64 = {};
-    std::string form = {};
-
-    FIELDS(In){
-        INPUT(claim, "id of the claim", .place = Place::path),
-        INPUT(content_base64, "a document, or the JSON file of claim supplement --facts",
-              .is_required = true),
-        INPUT(form, "its reference", .max = ConsentForm::kReferenceBytesMax),
-    };
-  };
-  struct Out {
-    WriteReceipt written = {};
-    std::optional<ClaimId> claim = {};
-    std::optional<RecordId> record = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(written),
-        OMITTED_FIELD(claim, "its id"),
-        OMITTED_FIELD(record, "id of the paper"),
-    };
-  };
+  RECORD(In,
+      (ClaimId, claim, "id of the claim", .place = Place::path),
+      (std::string, content_base64, "a document, or the JSON file of claim supplement --facts",
+       .is_required = true),
+      (std::string, form, "its reference", .max = ConsentForm::kReferenceBytesMax));
+  RECORD(Out,
+      (Inline<WriteReceipt>, written, ""),
+      (Omitted<ClaimId>, claim, "its id"),
+      (Omitted<RecordId>, record, "id of the paper"));
 };
 
-struct PayoutCheck {
-  std::string what = {};
-  bool holds = false;
-
-  FIELDS(PayoutCheck){
-      FIELD(what, kAnyLength, "was checked"),
-      FIELD(holds, "its result"),
-  };
-};
+RECORD(PayoutCheck,
+    (std::string, what, "was checked"),
+    (bool, holds, "its result"));
 
 struct RecomputedDecision {
   std::uint64_t number = 0;
@@ -321,19 +256,11 @@ struct RecomputePayout {
       .in_upgrade_mode = true,
   };
   using In = OneClaim;
-  struct Out {
-    ClaimId claim = {};
-    bool holds = false;
-    std::string currency = {};
-    std::vector<RecomputedDecision> decisions = {};
-
-    FIELDS(Out){
-        FIELD(claim, "its id"),
-        FIELD(holds, "all checks hold"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-        FIELD(decisions, kAnyLength, "the payable ones"),
-    };
-  };
+  RECORD(Out,
+      (ClaimId, claim, "its id"),
+      (bool, holds, "all checks hold"),
+      (std::string, currency, "ISO 4217"),
+      (std::vector<RecomputedDecision>, decisions, "the payable ones"));
 };
 
 struct DeliverLetter {
@@ -345,41 +272,22 @@ struct DeliverLetter {
       .retry = Retry::runs_again,  // each showing of a letter is recorded
       .records_access = true,
   };
-  struct In {
-    ClaimId claim = {};
-    std::optional<std::uint64_t> decision = {};
-    std::optional<std::string> language = {};
-    std::optional<std::string> form = {};
-
-    FIELDS(In){
-        INPUT(claim, "id of the claim", .place = Place::path),
-        INPUT(decision, "its number; default: the first letter that waits", .max = UINT16_MAX),
-        INPUT(language, "zh or en; default: zh"),
-        INPUT(form, "reference of the paper that the person signed",
-              .max = ConsentForm::kReferenceBytesMax),
-    };
-  };
-  struct Out {
-    ClaimId claim = {};
-    std::uint64_t decision = 0;
-    std::string language = {};
-    std::string letter = {};
-    std::uint64_t more = 0;
-    Height height = {};
-    bool repeated = false;
-    RequestId request_id = {};
-
-    FIELDS(Out){
-        FIELD(claim, "its id"),
-        FIELD(decision, "number of the decision"),
-        FIELD(language, kAnyLength, "of the letter"),
-        FIELD(letter, kAnyLength, "its text"),
-        FIELD(more, "further letters that wait"),
-        FIELD(height, "the block that records the delivery"),
-        FIELD(repeated, "the request id was used before"),
-        FIELD(request_id, "for a retry"),
-    };
-  };
+  RECORD(In,
+      (ClaimId, claim, "id of the claim", .place = Place::path),
+      (std::optional<std::uint64_t>, decision, "its number; default: the first letter that waits",
+       .max = UINT16_MAX),
+      (std::optional<std::string>, language, "zh or en; default: zh"),
+      (std::optional<std::string>, form, "reference of the paper that the person signed",
+       .max = ConsentForm::kReferenceBytesMax));
+  RECORD(Out,
+      (ClaimId, claim, "its id"),
+      (std::uint64_t, decision, "number of the decision"),
+      (std::string, language, "of the letter"),
+      (std::string, letter, "its text"),
+      (std::uint64_t, more, "further letters that wait"),
+      (Height, height, "the block that records the delivery"),
+      (bool, repeated, "the request id was used before"),
+      (RequestId, request_id, "for a retry"));
 };
 
 struct CompareVersions {
@@ -392,18 +300,12 @@ struct CompareVersions {
       .records_access = true,
       .in_upgrade_mode = true,
   };
-  struct In {
-    ClaimId claim = {};
-    std::optional<std::uint64_t> from = {};
-    std::optional<std::uint64_t> to = {};
-
-    FIELDS(In){
-        INPUT(claim, "id of the claim", .place = Place::path),
-        INPUT(from, "the earlier version; default: the one before `to` that is here",
-              .is_positive = true),
-        INPUT(to, "the later version; default: the newest one here", .is_positive = true),
-    };
-  };
+  RECORD(In,
+      (ClaimId, claim, "id of the claim", .place = Place::path),
+      (std::optional<std::uint64_t>, from,
+       "the earlier version; default: the one before `to` that is here", .is_positive = true),
+      (std::optional<std::uint64_t>, to, "the later version; default: the newest one here",
+       .is_positive = true));
   using Out = ComparedVersions;
 };
 
@@ -445,21 +347,13 @@ struct CancelMoneyBack {
       .retry = Retry::kept_answer,
       .records_access = true,
   };
-  struct In {
-    ClaimId claim = {};
-    std::uint64_t decision = 0;
-    std::uint64_t right_amount_fen = 0;
-    std::string reason = {};
-
-    FIELDS(In){
-        INPUT(claim, "id of the claim", .place = Place::path),
-        INPUT(decision, "that booked the repayment", .is_required = true, .is_positive = true,
-              .max = UINT16_MAX),
-        INPUT(right_amount_fen, "what did arrive for this claim, or 0; it stays booked",
-              .is_required = true, .max = contracts::kAmountMax),
-        INPUT(reason, "for the staff log, 1 to 128 bytes", .is_required = true),
-    };
-  };
+  RECORD(In,
+      (ClaimId, claim, "id of the claim", .place = Place::path),
+      (std::uint64_t, decision, "that booked the repayment", .is_required = true,
+       .is_positive = true, .max = UINT16_MAX),
+      (std::uint64_t, right_amount_fen, "what did arrive for this claim, or 0; it stays booked",
+       .is_required = true, .max = contracts::kAmountMax),
+      (std::string, reason, "for the staff log, 1 to 128 bytes", .is_required = true));
   using Out = LoweredPayout;
 };
 
@@ -485,30 +379,16 @@ struct SignDecision {
       .roles = {Role::claims_adjuster},
       .retry = Retry::runs_again,  // goes on with what is still open
   };
-  struct In {
-    ClaimId claim = {};
-    Hash content_hash = {};
-    std::optional<std::string> cosignature = {};
-    std::optional<std::string> cosignature_alone = {};
-
-    FIELDS(In){
-        INPUT(claim, "id of the claim", .place = Place::path),
-        INPUT(content_hash, "of the proposal", .is_required = true),
-        INPUT(cosignature, "the caller's, of `content`; hexadecimal"),
-        INPUT(cosignature_alone, "the same of `content_alone`, if the proposal has it"),
-    };
-  };
-  struct Out {
-    std::optional<WriteReceipt> written = {};
-    std::string outcome = {};
-    std::optional<std::string> waits_for = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(written),
-        SHAPED_FIELD(outcome, "'decided'|'signed'|'another_person_must_sign'", "of this signature"),
-        OMITTED_FIELD(waits_for, "why a signed decision is not posted yet"),
-    };
-  };
+  RECORD(In,
+      (ClaimId, claim, "id of the claim", .place = Place::path),
+      (Hash, content_hash, "of the proposal", .is_required = true),
+      (std::optional<std::string>, cosignature, "the caller's, of `content`; hexadecimal"),
+      (std::optional<std::string>, cosignature_alone,
+       "the same of `content_alone`, if the proposal has it"));
+  RECORD(Out,
+      (Inline<std::optional<WriteReceipt>>, written, ""),
+      (OneOf<"decided|signed|another_person_must_sign">, outcome, "of this signature"),
+      (Omitted<std::string>, waits_for, "why a signed decision is not posted yet"));
 };
 
 struct PassToPerson {
@@ -520,19 +400,11 @@ struct PassToPerson {
       .retry = Retry::kept_answer,
   };
   using In = OneClaim;
-  struct Out {
-    ClaimId claim = {};
-    contracts::ClaimPhase state = {};
-    Height height = {};
-    RequestId request_id = {};
-
-    FIELDS(Out){
-        FIELD(claim, "its id"),
-        SHAPED_FIELD(state, "ClaimState", "in_review"),
-        FIELD(height, "the block with the change"),
-        FIELD(request_id, "of the operation"),
-    };
-  };
+  RECORD(Out,
+      (ClaimId, claim, "its id"),
+      (ClaimState, state, "in_review"),
+      (Height, height, "the block with the change"),
+      (RequestId, request_id, "of the operation"));
 };
 
 struct CloseCase {
@@ -583,45 +455,22 @@ struct ItemClassInput {
   };
 };
 
-struct RefusedItemInput {
-  std::uint64_t item = 0;
-  std::optional<std::string> reason = {};
+RECORD(RefusedItemInput,
+    (std::uint64_t, item, "its place in the bill, from 0", .is_required = true, .max = UINT16_MAX),
+    (std::optional<std::string>, reason, "for the person, 1 to 512 bytes"));
 
-  FIELDS(RefusedItemInput){
-      INPUT(item, "its place in the bill, from 0", .is_required = true, .max = UINT16_MAX),
-      INPUT(reason, "for the person, 1 to 512 bytes"),
-  };
-};
+RECORD(ExpenseInput,
+    (std::uint64_t, liability, "its number", .is_required = true, .max = UINT16_MAX),
+    (std::uint64_t, amount_fen, "the expense under it", .is_required = true, .max = INT64_MAX));
 
-struct ExpenseInput {
-  std::uint64_t liability = 0;
-  std::uint64_t amount_fen = 0;
-
-  FIELDS(ExpenseInput){
-      INPUT(liability, "its number", .is_required = true, .max = UINT16_MAX),
-      INPUT(amount_fen, "the expense under it", .is_required = true, .max = INT64_MAX),
-  };
-};
-
-struct RulingInput {
-  std::optional<std::string> verdict = {};
-  std::optional<std::string> reason = {};
-  std::optional<bool> pre_existing = {};
-  std::vector<std::string> diagnoses = {};
-  std::vector<ItemClassInput> item_classes = {};
-  std::vector<RefusedItemInput> refused_items = {};
-  std::vector<ExpenseInput> expenses = {};
-
-  FIELDS(RulingInput){
-      INPUT(verdict, "accept, decline or ask_paper"),
-      INPUT(reason, "for the person, 1 to 1024 bytes"),
-      INPUT(pre_existing, "whether the disease is pre-existing; with accept"),
-      INPUT(diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"),
-      INPUT(item_classes, "that the adjuster gives"),
-      INPUT(refused_items, "that are not paid"),
-      INPUT(expenses, "that the adjuster states"),
-  };
-};
+RECORD(RulingInput,
+    (std::optional<std::string>, verdict, "accept, decline or ask_paper"),
+    (std::optional<std::string>, reason, "for the person, 1 to 1024 bytes"),
+    (std::optional<bool>, pre_existing, "whether the disease is pre-existing; with accept"),
+    (std::vector<std::string>, diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"),
+    (std::vector<ItemClassInput>, item_classes, "that the adjuster gives"),
+    (std::vector<RefusedItemInput>, refused_items, "that are not paid"),
+    (std::vector<ExpenseInput>, expenses, "that the adjuster states"));
 
 struct ProposeDecision {
   static constexpr Route kRoute{
@@ -643,7 +492,7 @@ struct ProposeDecision {
 
     FIELDS(In){
         INPUT(claim, "id of the claim", .place = Place::path),
-        INLINE_INPUTS(ruling),
+        INLINE_FIELDS(ruling),
         INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
         INPUT(content_hash, "of an earlier proposal, in place of a ruling"),
         INPUT(with_bill, "adds the bill and the ids of its papers"),
@@ -663,17 +512,10 @@ struct ShowSignedProposal {
       .retry = Retry::runs_again,
       .records_access = true,
   };
-  struct In {
-    Hash proposal = {};
-    bool with_bill = false;
-    std::uint64_t access = 0;
-
-    FIELDS(In){
-        INPUT(proposal, "its `content_hash`", .place = Place::path),
-        INPUT(with_bill, "adds the bill and the ids of its papers"),
-        INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
-    };
-  };
+  RECORD(In,
+      (Hash, proposal, "its `content_hash`", .place = Place::path),
+      (bool, with_bill, "adds the bill and the ids of its papers"),
+      (std::uint64_t, access, "`access_height` of an earlier answer, to go on under that access"));
   using Out = ProposedDecision;
 };
 
@@ -686,19 +528,11 @@ struct ShowOptions {
       .retry = Retry::runs_again,
       .records_access = true,
   };
-  struct In {
-    ClaimId claim = {};
-    RulingInput ruling = {};
-    std::uint64_t access = 0;
-    std::vector<std::string> answers = {};
-
-    FIELDS(In){
-        INPUT(claim, "id of the claim", .place = Place::path),
-        INLINE_INPUTS(ruling),
-        INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
-        INPUT(answers, "a `choice` for each question, in their order"),
-    };
-  };
+  RECORD(In,
+      (ClaimId, claim, "id of the claim", .place = Place::path),
+      (Inline<RulingInput>, ruling, ""),
+      (std::uint64_t, access, "`access_height` of an earlier answer, to go on under that access"),
+      (std::vector<std::string>, answers, "a `choice` for each question, in their order"));
   using Out = ClaimOptions;
 };
 

@@ -6,31 +6,17 @@
 
 namespace baolian::node::v1 {
 
-struct ClaimFlag {
-  Hash flag = {};
-  std::string rule = {};
-  std::string act = {};
-  std::string state = {};
-  std::uint64_t bill_version = 0;
-  std::uint64_t in_doubt_fen = 0;
-  std::uint64_t at_risk_fen = 0;
-  std::optional<ClaimId> other_claim = {};
-  std::string text_zh = {};
-  std::string text_en = {};
-
-  FIELDS(ClaimFlag){
-      FIELD(flag, "its id"),
-      FIELD(rule, kAnyLength, "id of the rule"),
-      FIELD(act, kAnyLength, "stop or mark"),
-      FIELD(state, kAnyLength, "open, confirmed or unfounded"),
-      FIELD(bill_version, "in which the rule found it"),
-      FIELD(in_doubt_fen, "the part of the bill that is in doubt"),
-      FIELD(at_risk_fen, "how much of that the decision would pay"),
-      OMITTED_FIELD(other_claim, "of a readmission"),
-      FIELD(text_zh, kAnyLength, "what the rule found, in Chinese"),
-      FIELD(text_en, kAnyLength, "in English"),
-  };
-};
+RECORD(ClaimFlag,
+    (Hash, flag, "its id"),
+    (std::string, rule, "id of the rule"),
+    (std::string, act, "stop or mark"),
+    (std::string, state, "open, confirmed or unfounded"),
+    (std::uint64_t, bill_version, "in which the rule found it"),
+    (std::uint64_t, in_doubt_fen, "the part of the bill that is in doubt"),
+    (std::uint64_t, at_risk_fen, "how much of that the decision would pay"),
+    (Omitted<ClaimId>, other_claim, "of a readmission"),
+    (std::string, text_zh, "what the rule found, in Chinese"),
+    (std::string, text_en, "in English"));
 
 struct ExplainedDecision {
   std::uint64_t number = 0;
@@ -54,31 +40,17 @@ struct ExplainedDecision {
   };
 };
 
-struct ExplainedClaim {
-  ClaimId claim = {};
-  contracts::ClaimPhase state = {};
-  std::optional<std::string> unpaid = {};
-  std::string currency = {};
-  std::optional<std::string> waits_for = {};
-  std::optional<std::uint64_t> attempts = {};
-  std::optional<Height> access_height = {};
-  std::optional<AccessDenial> denial = {};
-  std::vector<ExplainedDecision> decisions = {};
-  std::vector<ClaimFlag> flags = {};
-
-  FIELDS(ExplainedClaim){
-      FIELD(claim, "its id"),
-      SHAPED_FIELD(state, "ClaimState", "where it stands"),
-      OMITTED_FIELD(unpaid, "as in a Claim"),
-      FIELD(currency, kAnyLength, "ISO 4217"),
-      OMITTED_FIELD(waits_for, "why the next step is not done yet"),
-      OMITTED_FIELD(attempts, "of that step"),
-      OMITTED_FIELD(access_height, "the block that records the access"),
-      INLINE_FIELDS(denial),
-      FIELD(decisions, kAnyLength, "the oldest first"),
-      FIELD(flags, kAnyLength, "of risk control; only for adjusters and compliance officers"),
-  };
-};
+RECORD(ExplainedClaim,
+    (ClaimId, claim, "its id"),
+    (ClaimState, state, "where it stands"),
+    (Omitted<std::string>, unpaid, "as in a Claim"),
+    (std::string, currency, "ISO 4217"),
+    (Omitted<std::string>, waits_for, "why the next step is not done yet"),
+    (Omitted<std::uint64_t>, attempts, "of that step"),
+    (Omitted<Height>, access_height, "the block that records the access"),
+    (Inline<std::optional<AccessDenial>>, denial, ""),
+    (std::vector<ExplainedDecision>, decisions, "the oldest first"),
+    (std::vector<ClaimFlag>, flags, "of risk control; only for adjusters and compliance officers"));
 
 struct BillChanges {
   nlohmann::json before = nullptr;
@@ -104,37 +76,21 @@ struct BillChanges {
   };
 };
 
-struct ComparedVersions {
-  ClaimId claim = {};
-  std::uint64_t newest = 0;
-  std::uint64_t from = 0;
-  std::uint64_t to = 0;
-  std::string currency = {};
-  BillChanges changes = {};
-  std::optional<std::uint64_t> payout_before_fen = {};
-  std::optional<std::uint64_t> payout_after_fen = {};
+RECORD(ComparedVersions,
+    (ClaimId, claim, "its id"),
+    (std::uint64_t, newest, "version of the bill"),
+    (std::uint64_t, from, "the earlier version"),
+    (std::uint64_t, to, "the later one"),
+    (std::string, currency, "ISO 4217"),
+    (Inline<BillChanges>, changes, ""),
+    (std::optional<std::uint64_t>, payout_before_fen,
+     "the last payout up to version `from`; null: none"),
+    (std::optional<std::uint64_t>, payout_after_fen,
+     "the last payout on version `to`; null: none"));
 
-  FIELDS(ComparedVersions){
-      FIELD(claim, "its id"),
-      FIELD(newest, "version of the bill"),
-      FIELD(from, "the earlier version"),
-      FIELD(to, "the later one"),
-      FIELD(currency, kAnyLength, "ISO 4217"),
-      INLINE_FIELDS(changes),
-      FIELD(payout_before_fen, "the last payout up to version `from`; null: none"),
-      FIELD(payout_after_fen, "the last payout on version `to`; null: none"),
-  };
-};
-
-struct OpenedPayout {
-  std::uint64_t amount_fen = 0;
-  std::string blinding = {};
-
-  FIELDS(OpenedPayout){
-      FIELD(amount_fen, "of the line"),
-      FIELD(blinding, kAnyLength, "of its commitment"),
-  };
-};
+RECORD(OpenedPayout,
+    (std::uint64_t, amount_fen, "of the line"),
+    (std::string, blinding, "of its commitment"));
 
 struct ProposedDecision {
   ClaimId claim = {};
@@ -182,15 +138,9 @@ struct ProposedDecision {
   };
 };
 
-struct CaseObstacle {
-  std::string code = {};
-  std::string message = {};
-
-  FIELDS(CaseObstacle){
-      FIELD(code, kAnyLength, "as in an error"),
-      FIELD(message, kAnyLength, "as in an error"),
-  };
-};
+RECORD(CaseObstacle,
+    (std::string, code, "as in an error"),
+    (std::string, message, "as in an error"));
 
 struct ClaimOptions {
   ClaimId claim = {};

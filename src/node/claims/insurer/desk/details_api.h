@@ -9,24 +9,14 @@
 
 namespace baolian::node::v1 {
 
-struct ClaimDetails {
-  ClaimId claim = {};
-  std::string outcome = {};
-  std::string person = {};
-  std::string patient_name = {};
-  std::optional<std::uint64_t> payable_fen = {};
-  std::vector<std::string> reasons = {};
-
-  FIELDS(ClaimDetails){
-      FIELD(claim, "its id"),
-      FIELD(outcome, kAnyLength,
-            "open, payable, paid, overpaid, set_off, declined, no_payout, ended or not_shown"),
-      FIELD(person, kAnyLength, "the end of the ID number; empty if not known"),
-      FIELD(patient_name, kAnyLength, "on the bill; empty if not known"),
-      OMITTED_FIELD(payable_fen, "the whole payout that stands"),
-      FIELD(reasons, kAnyLength, "codes of the last decision: why it waits or pays less"),
-  };
-};
+RECORD(ClaimDetails,
+    (ClaimId, claim, "its id"),
+    (std::string, outcome,
+     "open, payable, paid, overpaid, set_off, declined, no_payout, ended or not_shown"),
+    (std::string, person, "the end of the ID number; empty if not known"),
+    (std::string, patient_name, "on the bill; empty if not known"),
+    (Omitted<std::uint64_t>, payable_fen, "the whole payout that stands"),
+    (std::vector<std::string>, reasons, "codes of the last decision: why it waits or pays less"));
 
 struct ShowClaimDetails {
   static constexpr std::size_t kClaimsMax = 200;
@@ -38,20 +28,11 @@ struct ShowClaimDetails {
       .retry = Retry::runs_again,
       .records_access = true,
       .in_upgrade_mode = true};
-  struct In {
-    std::vector<ClaimId> claims = {};
-    FIELDS(In){INPUT(claims, "at most 200", .is_required = true)};
-  };
-  struct Out {
-    std::vector<ClaimDetails> claims = {};
-    std::string currency = {};
-    std::optional<Height> access_height = {};
-    FIELDS(Out){
-        FIELD(claims, kAnyLength, "in the order of the request"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-        OMITTED_FIELD(access_height, "the block that records the accesses"),
-    };
-  };
+  RECORD(In, (std::vector<ClaimId>, claims, "at most 200", .is_required = true));
+  RECORD(Out,
+      (std::vector<ClaimDetails>, claims, "in the order of the request"),
+      (std::string, currency, "ISO 4217"),
+      (Omitted<Height>, access_height, "the block that records the accesses"));
 };
 
 }  // namespace baolian::node::v1

@@ -5,55 +5,29 @@
 
 namespace baolian::node::v1 {
 
-struct Payout {
-  std::uint64_t payable_fen = 0;
-  std::int64_t difference_fen = 0;
-  std::uint64_t kept_fen = 0;
-  std::uint64_t benefit_fen = 0;
-  std::string payee = {};
-  std::optional<std::uint64_t> granted_fen = {};
-  std::optional<std::uint64_t> set_off_fen = {};
-  std::optional<std::string> cause = {};
-  std::optional<std::uint64_t> year_overpayment_fen = {};
+RECORD(Payout,
+    (std::uint64_t, payable_fen, "the whole payout"),
+    (std::int64_t, difference_fen, "to the payout before"),
+    (std::uint64_t, kept_fen, "the part that is no longer due"),
+    (std::uint64_t, benefit_fen, "the part that is a fixed benefit"),
+    (OneOf<"person|hospital">, payee, "who gets the payout"),
+    (Omitted<std::uint64_t>, granted_fen, "what the terms give; since protocol version 4"),
+    (Omitted<std::uint64_t>, set_off_fen, "granted, but withheld for overpayments on other bills"),
+    (Omitted<std::string>, cause,
+     "bill, payer, cover, year, money, review or repayment_cancelled"),
+    (Omitted<std::uint64_t>, year_overpayment_fen,
+     "of the policy year after it; only the insurer knows it"));
 
-  FIELDS(Payout){
-      FIELD(payable_fen, "the whole payout"),
-      FIELD(difference_fen, "to the payout before"),
-      FIELD(kept_fen, "the part that is no longer due"),
-      FIELD(benefit_fen, "the part that is a fixed benefit"),
-      SHAPED_FIELD(payee, "'person'|'hospital'", "who gets the payout"),
-      OMITTED_FIELD(granted_fen, "what the terms give; since protocol version 4"),
-      OMITTED_FIELD(set_off_fen, "granted, but withheld for overpayments on other bills"),
-      OMITTED_FIELD(cause, "bill, payer, cover, year, money, review or repayment_cancelled"),
-      OMITTED_FIELD(year_overpayment_fen, "of the policy year after it; only the insurer knows it"),
-  };
-};
+RECORD(ShownReason,
+    (std::string, code, "its name"),
+    (std::uint64_t, detail, "a number whose meaning depends on the code"));
 
-struct ShownReason {
-  std::string code = {};
-  std::uint64_t detail = 0;
-
-  FIELDS(ShownReason){
-      FIELD(code, kAnyLength, "its name"),
-      FIELD(detail, "a number whose meaning depends on the code"),
-  };
-};
-
-struct ShownAmounts {
-  std::uint64_t billed_fen = 0;
-  Payout payout = {};
-  std::uint64_t bill_version = 0;
-  std::string withheld = {};
-  std::vector<ShownReason> reasons = {};
-
-  FIELDS(ShownAmounts){
-      FIELD(billed_fen, "the total of the bill"),
-      INLINE_FIELDS(payout),
-      FIELD(bill_version, "on which it was decided"),
-      FIELD(withheld, kAnyLength, "why the payout is withheld"),
-      FIELD(reasons, kAnyLength, "of the outcome"),
-  };
-};
+RECORD(ShownAmounts,
+    (std::uint64_t, billed_fen, "the total of the bill"),
+    (Inline<Payout>, payout, ""),
+    (std::uint64_t, bill_version, "on which it was decided"),
+    (std::string, withheld, "why the payout is withheld"),
+    (std::vector<ShownReason>, reasons, "of the outcome"));
 
 struct Claim {
   static constexpr std::string_view kSchema = "Claim";

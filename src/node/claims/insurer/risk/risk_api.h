@@ -27,15 +27,10 @@ struct RulesSummary {
   };
 };
 
-struct RuleListInput {
-  std::string name = {};
-  std::string text = {};
-
-  FIELDS(RuleListInput){
-      INPUT(name, "of the file, as the rules have it", .is_required = true, .max = 255),
-      INPUT(text, "content of the file", .is_required = true, .max = input::kRuleFileBytesMax),
-  };
-};
+RECORD(RuleListInput,
+    (std::string, name, "of the file, as the rules have it", .is_required = true, .max = 255),
+    (std::string, text, "content of the file", .is_required = true,
+     .max = input::kRuleFileBytesMax));
 
 struct PublishRiskRules {
   static constexpr Route kRoute{
@@ -46,16 +41,10 @@ struct PublishRiskRules {
       .roles = {Role::compliance},
       .retry = Retry::kept_answer,
   };
-  struct In {
-    std::string rules = {};
-    std::vector<RuleListInput> lists = {};
-
-    FIELDS(In){
-        INPUT(rules, "content of the rules file", .is_required = true,
-              .max = input::kRuleFileBytesMax),
-        INPUT(lists, "the lists that it names"),
-    };
-  };
+  RECORD(In,
+      (std::string, rules, "content of the rules file", .is_required = true,
+       .max = input::kRuleFileBytesMax),
+      (std::vector<RuleListInput>, lists, "the lists that it names"));
   using Out = RulesSummary;
 };
 
@@ -77,12 +66,9 @@ struct GetRiskRules {
         INPUT(rules_version, "default: the one in force", .max = UINT32_MAX),
     };
   };
-  struct Out {
-    RulesSummary summary = {};
-    input::RuleFiles files = {};
-
-    FIELDS(Out){INLINE_FIELDS(summary), INLINE_FIELDS(files)};
-  };
+  RECORD(Out,
+      (Inline<RulesSummary>, summary, ""),
+      (Inline<input::RuleFiles>, files, ""));
 };
 
 /// Of a flag on a bill it has no person, rule, item or amount.
@@ -154,17 +140,10 @@ struct ListFlags {
         INPUT(after, "`next` of the page before"),
     };
   };
-  struct Out {
-    std::vector<ListedFlag> flags = {};
-    std::optional<std::string> next = {};
-    RulesSummary rules = {};
-
-    FIELDS(Out){
-        FIELD(flags, kAnyLength, "of this page"),
-        FIELD(next, kAnyLength, "`after` of the next page; null at the end"),
-        FIELD(rules, "in force"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<ListedFlag>, flags, "of this page"),
+      (std::optional<std::string>, next, "`after` of the next page; null at the end"),
+      (RulesSummary, rules, "in force"));
 };
 
 /// Why a member cannot close a flag.
@@ -173,37 +152,19 @@ constexpr auto enum_names(ClosingBar) {
   return std::to_array<std::string_view>({"", "closed", "stop", "role", "own", "enrolled"});
 }
 
-struct FlagAmounts {
-  std::uint64_t in_doubt_fen = 0;
-  std::uint64_t at_risk_fen = 0;
-  std::uint64_t saved_fen = 0;
-  std::string currency = {};
+RECORD(FlagAmounts,
+    (std::uint64_t, in_doubt_fen, "the part of the bill that is in doubt"),
+    (std::uint64_t, at_risk_fen, "at most what the decision would add to the payout"),
+    (std::uint64_t, saved_fen, "what the stay was paid less after the stop"),
+    (std::string, currency, "ISO 4217"));
 
-  FIELDS(FlagAmounts){
-      FIELD(in_doubt_fen, "the part of the bill that is in doubt"),
-      FIELD(at_risk_fen, "at most what the decision would add to the payout"),
-      FIELD(saved_fen, "what the stay was paid less after the stop"),
-      FIELD(currency, kAnyLength, "ISO 4217"),
-  };
-};
-
-struct FlagAccesses {
-  std::uint64_t count = 0;
-  TimeMs from_ms = {};
-  TimeMs to_ms = {};
-  std::uint64_t persons_to_notify = 0;
-  std::vector<RecordId> records = {};
-  std::vector<FlaggedAct> accesses = {};
-
-  FIELDS(FlagAccesses){
-      FIELD(count, "of persons, forms, bills or emergency accesses"),
-      FIELD(from_ms, "the first access"),
-      FIELD(to_ms, "the last access"),
-      FIELD(persons_to_notify, "how many get a notice if the flag is confirmed"),
-      FIELD(records, kAnyLength, "opened in an emergency"),
-      FIELD(accesses, kAnyLength, "the first 1,000; of an emergency, the first one"),
-  };
-};
+RECORD(FlagAccesses,
+    (std::uint64_t, count, "of persons, forms, bills or emergency accesses"),
+    (TimeMs, from_ms, "the first access"),
+    (TimeMs, to_ms, "the last access"),
+    (std::uint64_t, persons_to_notify, "how many get a notice if the flag is confirmed"),
+    (std::vector<RecordId>, records, "opened in an emergency"),
+    (std::vector<FlaggedAct>, accesses, "the first 1,000; of an emergency, the first one"));
 
 struct ShowFlag {
   static constexpr Route kRoute{
@@ -215,38 +176,20 @@ struct ShowFlag {
       .records_access = true,
       .in_upgrade_mode = true,
   };
-  struct In {
-    std::string flag = {};
-
-    FIELDS(In){INPUT(flag, "its id, or at least 8 first digits", .place = Place::path)};
-  };
-  struct Out {
-    ListedFlag listed = {};
-    std::uint32_t rules_version = 0;
-    std::string sentence_zh = {};
-    std::string sentence_en = {};
-    std::optional<FlagAmounts> amounts = {};
-    std::optional<ClaimId> other_claim = {};
-    std::optional<FlagAccesses> accesses = {};
-    std::optional<std::string> emergency_reason = {};
-    std::string closing_reason = {};
-    std::optional<ClosingBar> cannot_close = {};
-    Height access_height = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(listed),
-        FIELD(rules_version, "that has the rule; 0: the default rules"),
-        FIELD(sentence_zh, kAnyLength, "what the rule found"),
-        FIELD(sentence_en, kAnyLength, "the same in English"),
-        INLINE_FIELDS(amounts),
-        OMITTED_FIELD(other_claim, "of a readmission"),
-        INLINE_FIELDS(accesses),
-        OMITTED_FIELD(emergency_reason, "as the doctor stated it"),
-        FIELD(closing_reason, kAnyLength, "as entered; may be empty"),
-        FIELD(cannot_close, "why this member cannot close it; null: the member can"),
-        FIELD(access_height, "the block that records this look; 0: the staff log does"),
-    };
-  };
+  RECORD(In, (std::string, flag, "its id, or at least 8 first digits", .place = Place::path));
+  RECORD(Out,
+      (Inline<ListedFlag>, listed, ""),
+      (std::uint32_t, rules_version, "that has the rule; 0: the default rules"),
+      (std::string, sentence_zh, "what the rule found"),
+      (std::string, sentence_en, "the same in English"),
+      (Inline<std::optional<FlagAmounts>>, amounts, ""),
+      (Omitted<ClaimId>, other_claim, "of a readmission"),
+      (Inline<std::optional<FlagAccesses>>, accesses, ""),
+      (Omitted<std::string>, emergency_reason, "as the doctor stated it"),
+      (std::string, closing_reason, "as entered; may be empty"),
+      (std::optional<ClosingBar>, cannot_close,
+       "why this member cannot close it; null: the member can"),
+      (Height, access_height, "the block that records this look; 0: the staff log does"));
 };
 
 enum class FlagResult : std::uint8_t { confirmed = 1, unfounded };
@@ -262,82 +205,42 @@ struct CloseFlag {
       .roles = {Role::claims_adjuster, Role::compliance},
       .retry = Retry::kept_answer,
   };
-  struct In {
-    std::string flag = {};
-    std::optional<FlagResult> result = {};
-    std::string reason = {};
-    std::optional<std::uint64_t> count = {};
-
-    FIELDS(In){
-        INPUT(flag, "its id, or at least 8 first digits", .place = Place::path),
-        INPUT(result, "confirmed: the bill or the access was wrong", .is_required = true),
-        INPUT(reason, "in words", .is_required = true, .max = 1024),
-        INPUT(count, "as it was shown; a flag on staff with another count stays open"),
-    };
-  };
-  struct Out {
-    ListedFlag listed = {};
-    std::uint64_t persons_to_notify = 0;
-
-    FIELDS(Out){INLINE_FIELDS(listed), FIELD(persons_to_notify, "how many get a notice")};
-  };
+  RECORD(In,
+      (std::string, flag, "its id, or at least 8 first digits", .place = Place::path),
+      (std::optional<FlagResult>, result, "confirmed: the bill or the access was wrong",
+       .is_required = true),
+      (std::string, reason, "in words", .is_required = true, .max = 1024),
+      (std::optional<std::uint64_t>, count,
+       "as it was shown; a flag on staff with another count stays open"));
+  RECORD(Out,
+      (Inline<ListedFlag>, listed, ""),
+      (std::uint64_t, persons_to_notify, "how many get a notice"));
 };
 
-struct FlagCounts {
-  std::uint64_t flags = 0;
-  std::uint64_t stops = 0;
-  std::uint64_t open = 0;
-  std::uint64_t confirmed = 0;
-  std::uint64_t unfounded = 0;
-  std::optional<std::uint64_t> confirmed_percent = {};
-  std::uint64_t saved_fen = 0;
+RECORD(FlagCounts,
+    (std::uint64_t, flags, "opened in the month"),
+    (std::uint64_t, stops, "among them"),
+    (std::uint64_t, open, "among them, today"),
+    (std::uint64_t, confirmed, "the same"),
+    (std::uint64_t, unfounded, "the same"),
+    (std::optional<std::uint64_t>, confirmed_percent,
+     "of the reviewed flags; null if there is none"),
+    (std::uint64_t, saved_fen, "by stops; a stay counts once in each row"));
 
-  FIELDS(FlagCounts){
-      FIELD(flags, "opened in the month"),
-      FIELD(stops, "among them"),
-      FIELD(open, "among them, today"),
-      FIELD(confirmed, "the same"),
-      FIELD(unfounded, "the same"),
-      FIELD(confirmed_percent, "of the reviewed flags; null if there is none"),
-      FIELD(saved_fen, "by stops; a stay counts once in each row"),
-  };
-};
+RECORD(FlagsOfRule,
+    (std::string, rule, "its id"),
+    (Inline<FlagCounts>, counts, ""),
+    (std::uint64_t, not_checked, "bills for which it lacked a fact"));
 
-struct FlagsOfRule {
-  std::string rule = {};
-  FlagCounts counts = {};
-  std::uint64_t not_checked = 0;
+RECORD(FlagsOfHospital,
+    (InstitutionId, hospital, "that reported the bills"),
+    (std::string, name, "of the hospital"),
+    (Inline<FlagCounts>, counts, ""));
 
-  FIELDS(FlagsOfRule){
-      FIELD(rule, kAnyLength, "its id"),
-      INLINE_FIELDS(counts),
-      FIELD(not_checked, "bills for which it lacked a fact"),
-  };
-};
-
-struct FlagsOfHospital {
-  InstitutionId hospital = {};
-  std::string name = {};
-  FlagCounts counts = {};
-
-  FIELDS(FlagsOfHospital){
-      FIELD(hospital, "that reported the bills"),
-      FIELD(name, kAnyLength, "of the hospital"),
-      INLINE_FIELDS(counts),
-  };
-};
-
-struct FlagsOfMember {
-  std::optional<MemberId> member = {};
-  std::string name = {};
-  FlagCounts counts = {};
-
-  FIELDS(FlagsOfMember){
-      FIELD(member, "who closed the flags; null: the program"),
-      FIELD(name, kAnyLength, "of the member, or else the first digits of the id"),
-      INLINE_FIELDS(counts),
-  };
-};
+RECORD(FlagsOfMember,
+    (std::optional<MemberId>, member, "who closed the flags; null: the program"),
+    (std::string, name, "of the member, or else the first digits of the id"),
+    (Inline<FlagCounts>, counts, ""));
 
 struct GetRiskReport {
   static constexpr Route kRoute{
@@ -348,36 +251,18 @@ struct GetRiskReport {
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
   };
-  struct In {
-    std::optional<std::string> month = {};
-
-    FIELDS(In){INPUT(month, "such as 2026-12; default: this month")};
-  };
-  struct Out {
-    std::string month = {};
-    std::string currency = {};
-    FlagCounts total = {};
-    std::vector<FlagsOfRule> by_rule = {};
-    std::vector<FlagsOfHospital> by_hospital = {};
-    std::vector<FlagsOfMember> by_member = {};
-    std::uint64_t bills = 0;
-    std::uint64_t not_checked = 0;
-    std::uint64_t duplicates = 0;
-    std::vector<std::string> days_without_blocks = {};
-
-    FIELDS(Out){
-        FIELD(month, kAnyLength, "of the report"),
-        FIELD(currency, kAnyLength, "ISO 4217"),
-        FIELD(total, "all flags"),
-        FIELD(by_rule, kAnyLength, "most flags first"),
-        FIELD(by_hospital, kAnyLength, "flags on bills"),
-        FIELD(by_member, kAnyLength, "closed flags"),
-        FIELD(bills, "stays whose bill came before the rules in the month"),
-        FIELD(not_checked, "those for which at least one rule lacked a fact"),
-        FIELD(duplicates, "those that were stopped as probable duplicates"),
-        FIELD(days_without_blocks, kAnyLength, "the check of staff lacked their blocks"),
-    };
-  };
+  RECORD(In, (std::optional<std::string>, month, "such as 2026-12; default: this month"));
+  RECORD(Out,
+      (std::string, month, "of the report"),
+      (std::string, currency, "ISO 4217"),
+      (FlagCounts, total, "all flags"),
+      (std::vector<FlagsOfRule>, by_rule, "most flags first"),
+      (std::vector<FlagsOfHospital>, by_hospital, "flags on bills"),
+      (std::vector<FlagsOfMember>, by_member, "closed flags"),
+      (std::uint64_t, bills, "stays whose bill came before the rules in the month"),
+      (std::uint64_t, not_checked, "those for which at least one rule lacked a fact"),
+      (std::uint64_t, duplicates, "those that were stopped as probable duplicates"),
+      (std::vector<std::string>, days_without_blocks, "the check of staff lacked their blocks"));
 };
 
 }  // namespace baolian::node::v1
