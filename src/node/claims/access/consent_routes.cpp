@@ -8,6 +8,7 @@
 #include "core/clock.h"
 #include "crypto/random.h"
 #include "formats/fhir/text_encoding.h"
+#include "node/claims/access/consents_api.h"
 #include "node/claims/access/revoked_forms.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/common/tag_scope.h"
@@ -17,19 +18,16 @@
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/code_uses.h"
 #include "node/persons/attestation/shown_persons.h"
-#include "node/persons/consents/api_attestation.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/consents/write_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 
-using api::json;
 using contracts::ConsentGive;
 using contracts::ConsentRevoke;
 
@@ -45,13 +43,14 @@ struct ConsentRequest {
 
 /// The encounter to which a consent is limited, from the hospital's own number. Only that hospital
 /// can derive its id.
-Result<std::optional<EncounterId>> read_encounter(const Services& services, const json& body,
+Result<std::optional<EncounterId>> read_encounter(const Services& services,
+                                                  const v1::GiveConsent::In& in,
                                                   const std::string& person) {
-  if (body.contains("per_claim")) {
+  if (in.per_claim.has_value()) {
     return api::bad_body("name the stay in 'encounter' in place of 'per_claim'");
   }
-  if (!body.contains("encounter")) return std::optional<EncounterId>{};
-  TRY(const std::string number, api::text(body, "encounter"));
+  if (!in.encounter) return std::optional<EncounterId>{};
+  const std::string& number = *in.encounter;
   if (number.empty()) return api::bad_body("'encounter' is the number of a stay");
   TRY(fhir::check_visible(number, "'encounter'"));
   if (!services.pseudonyms.can_tag()) {
@@ -73,29 +72,29 @@ std::uint32_t default_last_day(const Services& services, const contracts::Subjec
 }
 
 /// `taken_by`: signing key of the member at the counter.
-Result<ConsentRequest> read_consent(const Services& services, const json& body,
+Result<ConsentRequest> read_consent(const Services& services, const v1::GiveConsent::In& in,
                                     const RequestId& request, const PublicKey& taken_by) {
   ConsentRequest out;
   contracts::ConsentTerms& terms = out.terms;
-  TRY(const std::string person, api::person_number(services, body));
-  TRY(std::string reference, api::form_reference(body));
+  if (!in.person) return api::bad_body("'person' must be an object with 'value'");
+  TRY(const std::string person, v1::number_of(services, *in.person));
+  TRY(std::string reference, api::form_reference(v1::object_with("form", in.form)));
   terms.id = ConsentId::from(services.keys.salt_of("consent", request).view());
-  TRY(terms.grantee, api::id_member<InstitutionId>(body, "grantee"));
-  TRY(terms.encounter, read_encounter(services, body, person));
+  if (!in.grantee) return api::bad_body("'grantee' must be a text");
+  terms.grantee = *in.grantee;
+  TRY(terms.encounter, read_encounter(services, in, person));
   TRY(terms.subject,
       subject_of_consent(services, person, api::audience_of(services.state(), terms.grantee),
                          terms.encounter));
-  TRY(api::read_limits(body, terms.purposes, terms.classes, terms.level_ceiling));
-  TRY(const std::uint32_t from, api::civil_day_or(body, "from", 0));
-  TRY(const std::uint32_t to,
-      api::civil_day_or(body, "to", default_last_day(services, terms.subject)));
+  TRY(api::read_limits(in.scope, terms.purposes, terms.classes, terms.level_ceiling));
+  TRY(const std::uint32_t from, v1::day_of(in.from, "from", 0));
+  TRY(const std::uint32_t to, v1::day_of(in.to, "to", default_last_day(services, terms.subject)));
   terms.from = from == 0 ? TimeMs{0} : api::day_start(services, from);
   terms.to = api::day_start(services, to + 1);
-  TRY(const bool automatic, api::flag_or(body, "automatic", true));
-  terms.automatic =
-      automatic ? contracts::AutomaticReading::allowed : contracts::AutomaticReading::refused;
+  terms.automatic = in.automatic.value_or(true) ? contracts::AutomaticReading::allowed
+                                                : contracts::AutomaticReading::refused;
   terms.text_version = 1;
-  TRY(const auto guardian, api::read_guardian(services, body, person));
+  TRY(const auto guardian, api::read_guardian(services, in.guardian, person));
   if (guardian) {
     terms.giver = contracts::Giver::guardian;
     reference = guardian_reference(*guardian, reference);
@@ -105,7 +104,7 @@ Result<ConsentRequest> read_consent(const Services& services, const json& body,
   }
   out.kept = taken_form(terms.id, person, std::move(reference), taken_by);
   out.forms = shown(out.kept);
-  TRY(out.forms.forms.front().code, api::read_one_time_code(body));
+  TRY(out.forms.forms.front().code, api::read_one_time_code(in.code));
   terms.evidence = commitment_of(out.kept.forms.front());
   return out;
 }
@@ -143,58 +142,60 @@ bool may_revoke_alone(const Services& services, const ConsentId& id) {
 }
 
 /// A form as evidence for a court, with the member who took it down.
-json form_json(const Services& services, const KeptForms& operation, const Commitment& commitment) {
+v1::FormAsEvidence form_as_evidence(const Services& services, const KeptForms& operation,
+                                    const Commitment& commitment) {
   const auto kept =
       std::find_if(operation.forms.begin(), operation.forms.end(),
                    [&](const KeptForm& one) { return commitment_of(one) == commitment; });
-  json out = {{"person", kept->form.person},
-              {"form", kept->form.reference},
-              {"salt", kept->salt.hex()},
-              {"canonical", to_hex(encode(kept->form))},
-              {"commitment", commitment.hex()}};
+  v1::FormAsEvidence out{.person = kept->form.person,
+                         .form = kept->form.reference,
+                         .salt = kept->salt,
+                         .canonical = to_hex(encode(kept->form)),
+                         .commitment = commitment};
   if (operation.taken_by.is_zero()) return out;
   const auto member = member_of_key(services.state(), operation.taken_by);
-  out["taken_by"] = member ? member->member.id.hex() : "";
-  out["taken_by_key"] = operation.taken_by.hex();
-  if (!operation.taker_salt.is_zero()) out["taker_salt"] = operation.taker_salt.hex();
+  out.taken_by = member ? member->member.id.hex() : "";
+  out.taken_by_key = operation.taken_by;
+  if (!operation.taker_salt.is_zero()) out.taker_salt = operation.taker_salt;
   return out;
 }
 
-Result<std::string> give_consent(const ApiCall& call) {
+Result<v1::GiveConsent::Out> give_consent(const ApiCall& call, const v1::GiveConsent::In& in) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(auto written, api::written_before<ConsentGive>(call.services, id));
   if (!written) {
     TRY(const ConsentRequest request,
-        read_consent(call.services, call.body, id, call.member.member.signing_key));
+        read_consent(call.services, in, id, call.member.member.signing_key));
     const ConsentGive content{{}, request.terms};
     call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);
-    TRY(const bool is_new, api::flag_or(call.body, "after_revocation", false));
-    TRY(const bool person_signs, api::flag_or(call.body, "person_signs", false));
     const api::StaffAction action{call, "consent give", request.terms.id.hex()};
-    TRY(action.log_form(request.forms.forms.front(), person_signs));
+    TRY(action.log_form(request.forms.forms.front(), in.person_signs));
     if (const ShownForm& form = request.forms.forms.front(); form.code.empty()) {
       TRY(action.step(check_form_is_new(call.services, form.kept.form.person, request.terms.grantee,
                                         read_reference(form.kept.form).paper,
-                                        is_new || person_signs)));
+                                        in.after_revocation || in.person_signs)));
     }
-    if (person_signs) return api::to_sign(call, operation).dump();
-    TRY(const bool attest, api::flag_or(call.body, "attest", false));
+    if (in.person_signs) {
+      return v1::GiveConsent::Out{.request_id = id,
+                                  .to_sign = api::to_sign(call, operation).to_sign};
+    }
     TRY(const ledger::Cosignature attested,
-        action.step(attest_consent(call.node.attestation, request, attest, operation)));
+        action.step(attest_consent(call.node.attestation, request, in.attest, operation)));
     operation.cosignatures.push_back(attested);
     TRY(auto outcome, action.step(api::send(call.services, std::move(operation))));
     written = {std::move(outcome), content, /*repeated=*/false};
   }
   const auto given = contracts::find_event<contracts::ConsentGiven>(written->outcome.receipt);
-  json out = api::write_fields(*written, watch.ms());
-  out["consent"] = written->content.terms.id.hex();
-  out["attestation"] = given && given->attestation != contracts::Attestation::grantee_attested
-                           ? "attested"
-                           : "grantee_attested";
-  api::add_consent_effects(call.services, written->outcome.receipt, out);
-  return out.dump();
+  const bool is_attested = given && given->attestation != contracts::Attestation::grantee_attested;
+  const v1::ConsentEffects effects = api::consent_effects(call.services, written->outcome.receipt);
+  return v1::GiveConsent::Out{.written = api::receipt_of(*written, watch.ms()),
+                              .request_id = id,
+                              .consent = written->content.terms.id,
+                              .attestation = is_attested ? "attested" : "grantee_attested",
+                              .to = effects.to,
+                              .serves_policy = effects.serves_policy};
 }
 
 Result<v1::WrittenOrToSign> write_revocation(const ApiCall& call, const ConsentId& id,
@@ -281,17 +282,16 @@ Result<v1::RevokeConsents::Out> revoke_consents(const ApiCall& call,
 }
 
 /// Who brought the lists on which the bureau confirmed a consent. There is no form then.
-Result<std::string> agreed_lists_of(const ApiCall& call, const contracts::ConsentState& consent) {
-  json lists = json::array();
+Result<v1::ShowConsentForm::Out> agreed_lists_of(const ApiCall& call,
+                                                 const contracts::ConsentState& consent) {
+  std::vector<v1::ListOfConsent> lists;
   const contracts::ConsentTerms& terms = consent.terms;
   TRY(const auto noted, call.services.store.get(kListsOfPseudonyms, terms.subject.value));
   for (const AgreedListHead& head :
        noted ? noted->heads
              : call.node.attestation.attestor().lists().heads(terms.subject, terms.grantee)) {
     if (head.taken_at > consent.attested_at) continue;
-    lists.push_back({{"agreed_ms", head.agreed_at.value},
-                     {"taken_ms", head.taken_at.value},
-                     {"taken_by", head.officer.hex()}});
+    lists.push_back({head.agreed_at, head.taken_at, head.officer});
   }
   TRY(const CodeUses codes, CodeUses::load(call.services.store));
   if (lists.empty() || codes.may_have_confirmed(consent)) {
@@ -300,11 +300,12 @@ Result<std::string> agreed_lists_of(const ApiCall& call, const contracts::Consen
         "this institution confirmed the consent with a one-time code, or a restore has lost "
         "how: `baolian audit staff` names who gave codes");
   }
-  return json{{"consent", consent.terms.id.hex()}, {"agreed_lists", std::move(lists)}}.dump();
+  return v1::ShowConsentForm::Out{.consent = terms.id, .agreed_lists = std::move(lists)};
 }
 
-Result<std::string> consent_form(const ApiCall& call) {
-  TRY(const ConsentId id, api::id_from<ConsentId>(call.path[2], "the consent"));
+Result<v1::ShowConsentForm::Out> consent_form(const ApiCall& call,
+                                              const v1::ShowConsentForm::In& in) {
+  const ConsentId& id = in.consent;
   const auto consent = contracts::find_consent(call.services.state(), id);
   // Evidence of a revocation, a withdrawal or a review is named by its commitment.
   const Commitment evidence =
@@ -312,11 +313,11 @@ Result<std::string> consent_form(const ApiCall& call) {
   const auto operation = call.services.forms.find_operation(evidence);
   TRY(const auto signed_by,
       call.services.store.scan_of(kPersonSignatures, evidence, api::kPageMax));
-  json signatures = json::array();
+  v1::ShowConsentForm::Out out{.consent = id};
+  std::vector<std::string> signatures;
   for (const auto& row : signed_by) signatures.push_back(to_hex(encode(row.value.cosignature)));
-  if (!operation && !signatures.empty()) {
-    return json{{"consent", id.hex()}, {"person_signatures", signatures}}.dump();
-  }
+  if (!signatures.empty()) out.person_signatures = std::move(signatures);
+  if (!operation && out.person_signatures) return out;
   if (!operation && !consent) {
     return fail(Errc::not_found, "the chain knows no such consent, and no such form is kept here");
   }
@@ -336,62 +337,64 @@ Result<std::string> consent_form(const ApiCall& call) {
                          : "the bureau"));
   }
   if (!operation) return operation.error();
-  json out = form_json(call.services, *operation, evidence);
-  if (!signatures.empty()) out["person_signatures"] = signatures;
+  const v1::FormAsEvidence& form =
+      out.form.emplace(form_as_evidence(call.services, *operation, evidence));
   // Some forms are about a consent or claim that exists, and have no number.
-  const std::string person = out["person"];
-  if (!person.empty()) {
+  if (!form.person.empty()) {
     TRY(const Height recorded,
-        call.services.access.record_question(call.member, "consent form", person));
-    if (recorded.value > 0) out["access_height"] = recorded.value;
+        call.services.access.record_question(call.member, "consent form", form.person));
+    if (recorded.value > 0) out.access_height = recorded;
   }
-  out["consent"] = consent ? id.hex() : operation->forms.front().form.consent.hex();
-  return out.dump();
+  if (!consent) out.consent = operation->forms.front().form.consent;
+  return out;
 }
 
 /// Tells the consents of two enrolments at one insurer apart.
-void add_served_policy(const ApiCall& call, const ConsentId& consent, json& out) {
+void add_served_policy(const ApiCall& call, v1::ListedConsent& out) {
   const ledger::StateReader& state = call.services.state();
-  const PolicyId id = contracts::enrolled_policy(consent);
+  const PolicyId id = contracts::enrolled_policy(out.consent);
   const auto policy = contracts::find_policy(state, id);
   if (!policy) return;
-  out["policy"] = id.hex();
+  out.policy = id;
   const auto terms = contracts::find_product(state, policy->product, policy->product_version);
   if (!terms) return;
   if (const auto product = call.node.contents.product(terms->content)) {
-    out["product_name"] = product->name.zh;
-    out["product_name_en"] = product->name.en;
+    out.product_name = product->name.zh;
+    out.product_name_en = product->name.en;
   }
 }
 
-Result<std::string> query_consents(const ApiCall& call) {
-  TRY(const std::string person, api::person_number(call.services, call.body));
-  const bool is_for_all = api::text_or(call.body, "grantee", "").empty();
-  TRY(const InstitutionId grantee, api::id_or(call.body, "grantee", InstitutionId{}));
+Result<v1::QueryConsents::Out> query_consents(const ApiCall& call,
+                                              const v1::QueryConsents::In& in) {
+  TRY(const std::string person, v1::number_of(call.services, in.person));
+  const bool is_for_all = in.grantee.empty();
+  TRY(const InstitutionId grantee, v1::id_or_zeros<InstitutionId>(in.grantee, "grantee"));
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
   const bool sees_insurers = may_see_insurers(call);
-  TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee),
+  v1::QueryConsents::Out out;
+  TRY(out.list, list_consents(call, person, is_for_all ? std::nullopt : std::optional(grantee),
                               sees_insurers));
   // The day follows from the cover, so it is only for those who may know the insurers.
   const InstitutionId audience = api::audience_of(call.services.state(), grantee);
   if (sees_insurers && audience != kCare) {
     if (const auto subject = subject_of_consent(call.services, person, audience, std::nullopt))
-      out["default_to"] = contracts::civil_date_text(default_last_day(call.services, *subject));
+      out.default_to = contracts::civil_date_text(default_last_day(call.services, *subject));
   }
-  if (recorded.value > 0) out["access_height"] = recorded.value;
-  return out.dump();
+  if (recorded.value > 0) out.access_height = recorded;
+  return out;
 }
 
 }  // namespace
 
-Result<json> consents_json(const ApiCall& call, const std::string& person,
-                           const std::optional<InstitutionId>& grantee, bool sees_insurers) {
+Result<v1::ConsentsOfPerson> list_consents(const ApiCall& call, const std::string& person,
+                                           const std::optional<InstitutionId>& grantee,
+                                           bool sees_insurers) {
   const Services& services = call.services;
   // An idle chain makes no blocks.
   const TimeMs now =
       std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
-  json consents = json::array();
+  v1::ConsentsOfPerson out;
   ConsentsLeftOut left_out;
   TRY(const Person found, services.pseudonyms.find(person));
   for (const contracts::SubjectId& subject : services.pseudonyms.with_consents(found)) {
@@ -400,83 +403,35 @@ Result<json> consents_json(const ApiCall& call, const std::string& person,
       if (!shows_consent(services, consent, sees_insurers && is_to_insurer(services, consent)))
         continue;
       if (grantee && terms.grantee != *grantee) continue;
-      consents.push_back({{"consent", terms.id.hex()},
-                          {"grantee", terms.grantee.hex()},
-                          {"grantee_name", institution_name(services.state(), terms.grantee)},
-                          {"purposes", api::enum_list(terms.purposes)},
-                          {"classes", api::enum_list(terms.classes)},
-                          {"level_max", static_cast<unsigned>(terms.level_ceiling)},
-                          {"giver", std::string(enum_name(terms.giver))},
-                          {"from_ms", terms.from.value},
-                          {"to_ms", terms.to.value},
-                          {"attestation", std::string(enum_name(consent.attestation))},
-                          {"state", consent_state(consent, now)}});
-      if (consent.revoked_at.value != 0) consents.back()["revoked_ms"] = consent.revoked_at.value;
-      if (terms.encounter) consents.back()["encounter"] = terms.encounter->hex();
-      add_served_policy(call, terms.id, consents.back());
+      v1::ListedConsent row{.consent = terms.id,
+                            .grantee = terms.grantee,
+                            .grantee_name = institution_name(services.state(), terms.grantee),
+                            .purposes = terms.purposes,
+                            .classes = terms.classes,
+                            .level_max = static_cast<std::uint32_t>(terms.level_ceiling),
+                            .giver = std::string(enum_name(terms.giver)),
+                            .from_ms = terms.from,
+                            .to_ms = terms.to,
+                            .attestation = std::string(enum_name(consent.attestation)),
+                            .state = consent_state(consent, now),
+                            .encounter = terms.encounter};
+      if (consent.revoked_at.value != 0) row.revoked_ms = consent.revoked_at;
+      add_served_policy(call, row);
+      out.consents.push_back(std::move(row));
     }
   }
-  json out = {{"consents", consents}};
   // For every person, or it would tell who is treated elsewhere.
-  if (hides_other_hospitals(services) && grantee != services.self) out["only_own_part"] = true;
-  if (left_out.unattested > 0) out["not_confirmed_left_out"] = left_out.unattested;
-  if (left_out.attested > 0) out["consents_left_out"] = left_out.attested;
+  if (hides_other_hospitals(services) && grantee != services.self) out.only_own_part = true;
+  if (left_out.unattested > 0) out.not_confirmed_left_out = left_out.unattested;
+  if (left_out.attested > 0) out.consents_left_out = left_out.attested;
   return out;
 }
 
 std::vector<ApiRoute> consent_routes() {
   return {
-      {.method = "POST",
-       .path = "/v1/consents",
-       .summary = "Records the consent of a person.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .retry = Retry::by_operation,
-       .members = api::scope_fields() + Fields{api::person_field(),
-                                               {"grantee"},
-                                               {"from"},
-                                               {"to"},
-                                               {"encounter"},
-                                               {"per_claim", Field::flag},
-                                               {"automatic", Field::flag},
-                                               {"attest", Field::flag},
-                                               {"after_revocation", Field::flag},
-                                               {"form"},
-                                               {"guardian"},
-                                               {"code"},
-                                               {"person_signs", Field::flag}},
-       .answer =
-           "...Written? request_id to_sign?:ToSign consent? attestation? to? serves_policy?:bool",
-       .handler = give_consent},
-      {.method = "POST",
-       .path = "/v1/consents/query",
-       .summary = "The consents of a person.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .retry = Retry::runs_again,
-       .members = {required(api::person_field()), {"grantee"}},
-       .in_upgrade_mode = true,
-       .answer =
-           "consents:[Consent={consent grantee grantee_name purposes:[Purpose] "
-           "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
-           "encounter? policy? product_name? product_name_en? "
-           "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
-           "not_confirmed_left_out?:int consents_left_out?:int only_own_part?:bool "
-           "default_to? access_height?:int",
-       .handler = query_consents},
-      v1::route<v1::RevokeConsent>(revoke_consent),
-      v1::route<v1::RevokeConsents>(revoke_consents),
-      {.method = "GET",
-       .path = "/v1/consents/*/form",
-       .summary = "The form behind a commitment on the chain.",
-       .roles = {Role::compliance, Role::data_officer},
-       .retry = Retry::runs_again,
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer =
-           "consent person? form? salt? canonical? commitment? taken_by? taken_by_key? taker_salt? "
-           "person_signatures?:[text] access_height?:int agreed_lists?:[{agreed_ms:int "
-           "taken_ms:int "
-           "taken_by}]",
-       .handler = consent_form},
+      v1::route<v1::GiveConsent>(give_consent),     v1::route<v1::QueryConsents>(query_consents),
+      v1::route<v1::RevokeConsent>(revoke_consent), v1::route<v1::RevokeConsents>(revoke_consents),
+      v1::route<v1::ShowConsentForm>(consent_form),
   };
 }
 

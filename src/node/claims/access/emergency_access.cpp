@@ -275,15 +275,16 @@ Result<v1::FindRecords::Out> find_patient_records(const ApiCall& call,
 
 }  // namespace
 
-Result<std::optional<Emergency>> read_emergency(const ApiCall& call) {
-  if (call.body.contains("emergency") != call.body.contains("person")) {
+Result<std::optional<Emergency>> read_emergency(const Services& services,
+                                                const v1::RecordAccessInput& in) {
+  if (in.emergency.has_value() != in.person.has_value()) {
     return api::bad_body(
         "an emergency needs both the reason in 'emergency' and the patient in 'person'");
   }
-  if (!call.body.contains("emergency")) return std::optional<Emergency>();
-  Emergency out{{}, api::text_or(call.body, "emergency", "")};
-  TRY(check_emergency(call.services, out.reason));
-  TRY(out.person, api::person_number(call.services, call.body));
+  if (!in.emergency || !in.person) return std::optional<Emergency>();
+  Emergency out{{}, *in.emergency};
+  TRY(check_emergency(services, out.reason));
+  TRY(out.person, v1::number_of(services, *in.person));
   return std::optional(std::move(out));
 }
 

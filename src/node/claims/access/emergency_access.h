@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "node/records/emergency/emergency_api.h"
+#include "node/claims/access/records_api.h"
 
 namespace baolian::node {
 
@@ -16,7 +16,8 @@ struct Emergency {
 };
 
 /// From `emergency` and `person` of a read or request; nullopt if it has neither.
-Result<std::optional<Emergency>> read_emergency(const ApiCall& call);
+Result<std::optional<Emergency>> read_emergency(const Services& services,
+                                                const v1::RecordAccessInput& in);
 /// Checks that the record is the patient's, and stores number and reason. The basis of an own
 /// record is `care`. What the chain can deny is left to it, so that the denial is recorded.
 /// Returns: Errc::not_authorized, with an entry in the staff log, for a record that is or may be

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <memory>
 #include <mutex>
+#include <utility>
 
 #include "contracts/claims/claims.h"
 #include "contracts/claims/encounter_id.h"
@@ -13,6 +14,7 @@
 #include "crypto/commitment.h"
 #include "crypto/random.h"
 #include "node/claims/access/emergency_access.h"
+#include "node/claims/access/records_api.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/reported_numbers.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
@@ -27,7 +29,6 @@
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/attested_consents.h"
@@ -35,7 +36,6 @@
 
 namespace baolian::node {
 
-using api::json;
 using contracts::RecordRef;
 
 namespace {
@@ -53,10 +53,9 @@ struct NamedRecord {
 };
 
 /// Reads the record and its version; without a version, the newest.
-Result<NamedRecord> read_ref(const ApiCall& call) {
-  const Services& services = call.services;
+NamedRecord read_ref(const Services& services, const v1::RecordAccessInput& in) {
   NamedRecord out;
-  TRY(out.record.record, api::id_from<RecordId>(call.path[2], "the record"));
+  out.record.record = in.record;
   const auto record = contracts::find_record(services.state(), out.record.record);
   std::uint64_t newest = record ? record->newest_version : 1;
   const auto claim = contracts::id_cast<ClaimId>(out.record.record);
@@ -66,15 +65,15 @@ Result<NamedRecord> read_ref(const ApiCall& call) {
     out.record = claim_state->payload;
     newest = claim_state->payload.version;
   }
-  TRY(const std::uint64_t version, api::number_or(call.body, "version", newest, 1, UINT32_MAX));
-  out.record.version = static_cast<std::uint32_t>(version);
+  out.record.version = static_cast<std::uint32_t>(in.version.value_or(newest));
   return out;
 }
 
 /// The purpose must be given explicitly, because its entry on the chain is permanent.
-Result<contracts::Purpose> read_purpose(const json& body) {
-  if (body.contains("emergency") && !body.contains("purpose")) return contracts::Purpose::etreat;
-  return api::one_of<contracts::Purpose>(api::text_or(body, "purpose", ""), "purpose");
+Result<contracts::Purpose> read_purpose(const v1::RecordAccessInput& in) {
+  if (in.purpose) return *in.purpose;
+  if (in.emergency) return contracts::Purpose::etreat;
+  return api::one_of<contracts::Purpose>("", "purpose");
 }
 
 /// A claim of this insurer that names the record: preferably one that fits, otherwise any.
@@ -209,45 +208,45 @@ Result<std::string> check_consent_basis(const ApiCall& call, const RecordRef& re
 }
 
 /// Supplementary records of a claim.
-json papers_of(const Services& services, const ClaimId& id) {
-  json out = json::array();
+std::vector<v1::RecordAndVersion> papers_of(const Services& services, const ClaimId& id) {
+  std::vector<v1::RecordAndVersion> out;
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return out;
-  for (const RecordRef& paper : claim->supplements) {
-    out.push_back({{"record", paper.record.hex()}, {"version", paper.version}});
-  }
+  for (const RecordRef& paper : claim->supplements) out.push_back({paper.record, paper.version});
   return out;
 }
 
-Result<std::string> with_content(const ApiCall& call, json out, const crypto::Secret& content,
-                                 const std::optional<Emergency>& emergency) {
-  std::optional<v1::Treatment> treatment;
-  std::string patient = emergency ? emergency->person : api::text_or(call.body, "treatment_of", "");
+template <typename Out>
+Result<void> add_record_content(const Services& services, const crypto::Secret& content,
+                                const std::optional<Emergency>& emergency,
+                                const std::string& treatment_of, Out& out) {
+  std::string patient = emergency ? emergency->person : treatment_of;
   if (!emergency && !patient.empty()) {
-    TRY(patient, v1::number_of(call.services, v1::PersonInput{.value = patient}));
+    TRY(patient, v1::number_of(services, v1::PersonInput{.value = patient}));
   }
   if (!patient.empty()) {
-    TRY(treatment, treatment_in(content.view(), patient));
+    TRY(out.treatment, treatment_in(content.view(), patient));
   }
-  if (treatment) {
-    out["treatment"] = api::answer_json(*treatment);
-  } else {
-    out["content_base64"] = crypto::base64_encode(content.view());
-  }
-  return out.dump();
+  if (!out.treatment) out.content_base64 = crypto::base64_encode(content.view());
+  return ok();
 }
 
-/// The common fields of responses to reads and requests.
-template <typename Content>
-json access_fields(const api::Written<Content>& written, std::uint64_t certified_ms) {
-  json out = api::write_fields(written, certified_ms);
-  out["record"] = written.content.record.record.hex();
-  out["version"] = written.content.record.version;
+/// What answers to reads and requests have in common. `outcome` holds unless the chain denied it.
+template <typename Out, typename Content>
+Out answer_to_access(const api::Written<Content>& written, std::uint64_t certified_ms,
+                     const char* outcome) {
+  const RecordRef& record = written.content.record;
+  Out out{.access = {.written = api::receipt_of(written, certified_ms),
+                     .code = "ok",
+                     .record = {record.record, record.version}},
+          .outcome = outcome};
   const auto denied = contracts::find_event<contracts::Denied>(written.outcome.receipt);
   if (!denied) return out;
-  api::add_denial(out, denied->code);
+  const v1::AccessDenial denial = api::denial_of(denied->code);
+  out.outcome = denial.outcome;
+  out.access.code = denial.code;
   if (denied->code == static_cast<std::uint16_t>(contracts::Code::not_a_holder)) {
-    out["advice"] = "this vault does not hold that record; ask its custodian with a request";
+    out.access.advice = "this vault does not hold that record; ask its custodian with a request";
   }
   return out;
 }
@@ -269,7 +268,7 @@ Result<void> check_same_member(const api::Written<Content>& written,
 
 /// Seals the content of a new record and registers it.
 Result<api::Written<contracts::RecordsRegister>> register_record(const Services& services,
-                                                                 const json& body,
+                                                                 const v1::PutRecord::In& in,
                                                                  const std::string& person,
                                                                  const RequestId& id) {
   contracts::RecordsRegister content;
@@ -278,11 +277,9 @@ Result<api::Written<contracts::RecordsRegister>> register_record(const Services&
   TRY(const Person patient, services.pseudonyms.find(person, {kCare, today, today, true}));
   TRY(content.subject, patient.visit(today));
   services.pseudonyms.remember(content.subject, person);
-  TRY(content.record_class,
-      api::one_of<contracts::RecordClass>(api::text_or(body, "class", "document"), "class"));
-  TRY(const std::uint64_t level, api::number_or(body, "level", 3, 1, 5));
-  content.level = static_cast<contracts::Level>(level);
-  TRY(const Bytes plain, api::base64_member(body, "content_base64"));
+  content.record_class = in.class_.value_or(contracts::RecordClass::document);
+  content.level = static_cast<contracts::Level>(in.level.value_or(3));
+  TRY(const Bytes plain, api::base64_bytes(in.content_base64, "content_base64"));
   TRY(const vault::SealedRecord sealed, vault::seal_record(content.record, plain));
   TRY(services.records.put(sealed));
   content.commitment = sealed.commitment;
@@ -308,11 +305,11 @@ std::vector<EncounterId> registered_stays(const Services& services, const std::s
 /// A commitment to the patient's registration that the reader names; zeros if none is named. The
 /// staff log keeps the registration, and whether a stay with this number was reported: a patient
 /// who is still here has none yet.
-Result<Hash> read_registration(const ApiCall& call, const RecordId& record, const RequestId& id) {
+Result<Hash> read_registration(const ApiCall& call, const std::string& registration,
+                               const RecordId& record, const RequestId& id) {
   const Services& services = call.services;
   const contracts::MemberState& member = call.member;
   constexpr std::size_t kRegistrationBytesMax = 128;
-  const std::string registration = api::text_or(call.body, "registration", "");
   if (registration.empty()) return Hash{};
   if (registration.size() > kRegistrationBytesMax) {
     return api::bad_body("'registration' may have 128 bytes at most");
@@ -357,19 +354,18 @@ Result<void> refuse_unrecorded(const Services& services, const contracts::Member
   return ok();
 }
 
-Result<std::string> put_record(const ApiCall& call) {
+Result<v1::PutRecord::Out> put_record(const ApiCall& call, const v1::PutRecord::In& in) {
   const Stopwatch watch;
-  TRY(const std::string person, api::person_number(call.services, call.body));
+  TRY(const std::string person, v1::number_of(call.services, in.person));
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(auto written, api::written_before<contracts::RecordsRegister>(call.services, id));
   if (!written) {
-    TRY(written, register_record(call.services, call.body, person, id));
+    TRY(written, register_record(call.services, in, person, id));
   }
-  json out = api::write_fields(*written, watch.ms());
-  out["record"] = written->content.record.record.hex();
-  out["version"] = written->content.record.version;
-  out["commitment"] = written->content.commitment.hex();
-  return out.dump();
+  const contracts::RecordsRegister& content = written->content;
+  return v1::PutRecord::Out{.written = api::receipt_of(*written, watch.ms()),
+                            .record = {content.record.record, content.record.version},
+                            .commitment = content.commitment};
 }
 
 /// Empty unless the read failed because only an earlier version is here.
@@ -389,6 +385,7 @@ struct AskedRead {
   contracts::RecordsRead content;
   std::optional<ClaimId> claim;
   std::optional<Emergency> emergency;
+  std::string treatment_of;
   std::string advice;
   bool is_own = false;
 };
@@ -396,15 +393,15 @@ struct AskedRead {
 Result<std::string> answer_read(const ApiCall& call, const AskedRead& asked,
                                 const RecordReading& reading) {
   const RecordRef& record = asked.content.record;
-  json out = access_fields(api::Written<contracts::RecordsRead>{reading.outcome, asked.content},
-                           asked.watch.ms());
+  auto out = answer_to_access<v1::ReadRecord::Out>(
+      api::Written<contracts::RecordsRead>{reading.outcome, asked.content}, asked.watch.ms(),
+      "read");
   const std::string advice = asked.advice.empty() && reading.denied
                                  ? newer_version_advice(call, record, reading)
                                  : asked.advice;
-  if (!advice.empty()) out["advice"] = advice;
-  if (reading.denied) return out.dump();
-  out["outcome"] = "read";
-  if (asked.claim) out["papers"] = papers_of(call.services, *asked.claim);
+  if (!advice.empty()) out.access.advice = advice;
+  if (reading.denied) return api::answer_json(out).dump();
+  if (asked.claim) out.papers = papers_of(call.services, *asked.claim);
   // An opened record takes several times its size, and many threads may be here.
   static std::mutex one_large;
   std::unique_lock large(one_large, std::defer_lock);
@@ -412,24 +409,25 @@ Result<std::string> answer_read(const ApiCall& call, const AskedRead& asked,
   // After a crash, the vault may not have this version of a corrected bill yet.
   if (asked.is_own) place_bill(call.services, record);
   TRY(const crypto::Secret plain, call.services.access.open_read(record, reading.outcome));
-  return with_content(call, std::move(out), plain, asked.emergency);
+  TRY(add_record_content(call.services, plain, asked.emergency, asked.treatment_of, out));
+  const api::json answer = api::answer_json(std::exchange(out, {}));  // frees one copy
+  return answer.dump();
 }
 
-Result<std::string> read_record(const ApiCall& call) {
+Result<std::string> read_record(const ApiCall& call, const v1::ReadRecord::In& in) {
   const Stopwatch watch;
-  TRY(const auto emergency, read_emergency(call));
+  TRY(const auto emergency, read_emergency(call.services, in.access));
   contracts::RecordsRead content;
-  TRY(content.purpose, read_purpose(call.body));
-  TRY(const NamedRecord named, read_ref(call));
+  TRY(content.purpose, read_purpose(in.access));
+  const NamedRecord named = read_ref(call.services, in.access);
   content.record = named.record;
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const auto before, api::written_before<contracts::RecordsRead>(call.services, id));
   if (before) {
     TRY(check_same_member(*before, call.member));
-    json out = access_fields(*before, watch.ms());
-    if (!out.contains("outcome")) out["outcome"] = "read";
-    out["advice"] = kRepeatedAdvice;
-    return out.dump();
+    auto out = answer_to_access<v1::ReadRecord::Out>(*before, watch.ms(), "read");
+    out.access.advice = kRepeatedAdvice;
+    return api::answer_json(out).dump();
   }
   TRY(refuse_unrecorded(call.services, call.member, content.record));
   const auto facts = record_facts(call.services.state(), content.record);
@@ -452,7 +450,8 @@ Result<std::string> read_record(const ApiCall& call) {
     content.basis = {contracts::BasisKind::claim,
                      contracts::id_cast<Hash>(claim.value_or(ClaimId{}))};
   } else if (is_own) {
-    TRY(const Hash registration, read_registration(call, content.record.record, id));
+    TRY(const Hash registration,
+        read_registration(call, in.registration, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     TRY(content.basis, basis_of(call, named, content.purpose, is_not_over));
@@ -463,8 +462,8 @@ Result<std::string> read_record(const ApiCall& call) {
   content.originator = {call.services.self, call.member.member.id,
                         contracts::SignedBy::institution};
   content.vault = call.services.vault_member;
-  auto asked = std::make_shared<const AskedRead>(
-      AskedRead{watch, content, named.claim, emergency, std::move(advice), is_own});
+  auto asked = std::make_shared<const AskedRead>(AskedRead{
+      watch, content, named.claim, emergency, in.access.treatment_of, std::move(advice), is_own});
   call.services.access.read(
       content, id, [&call, asked, reply = call.answer_later()](Result<RecordReading> reading) {
         reply([&call, asked, reading = std::move(reading)]() -> Result<std::string> {
@@ -493,13 +492,14 @@ Error still_arrives(const ApiCall& call, const contracts::Granted& granted) {
                               std::to_string(now.count) + std::string(kPartsArrived));
 }
 
-Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arriving,
-                                   const ApiCall& call) {
+Result<v1::RequestRecord::Out> request_record(const std::shared_ptr<ArrivingRequests>& arriving,
+                                              const ApiCall& call,
+                                              const v1::RequestRecord::In& in) {
   const Stopwatch watch;
-  TRY(const auto emergency, read_emergency(call));
+  TRY(const auto emergency, read_emergency(call.services, in));
   contracts::RecordsRequest content;
-  TRY(content.purpose, read_purpose(call.body));
-  TRY(const NamedRecord named, read_ref(call));
+  TRY(content.purpose, read_purpose(in));
+  const NamedRecord named = read_ref(call.services, in);
   content.record = named.record;
   const auto kept = contracts::find_record(call.services.state(), content.record.record);
   if (emergency && kept && kept->custodian == call.services.self) {
@@ -520,127 +520,66 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   }
   TRY(const auto written, api::write_once(call.services, content, id));
   TRY(check_same_member(written, call.member));
-  json out = access_fields(written, watch.ms());
-  if (!advice.empty()) out["advice"] = advice;
-  if (out.contains("outcome")) return out.dump();
+  auto out = answer_to_access<v1::RequestRecord::Out>(written, watch.ms(), "granted");
+  if (!advice.empty()) out.access.advice = advice;
+  if (out.outcome == "denied") return out;
   const auto granted = contracts::find_event<contracts::Granted>(written.outcome.receipt);
   if (!granted) return fail(Errc::internal, "the receipt has neither grant nor denial");
   TRY(call.services.access.check_original_exists(content.record.record));
-  out["outcome"] = "granted";
-  out["grant"] = granted->grant.hex();
-  out["stages_ms"] = {{"granted", watch.ms()}};
+  out.grant = granted->grant;
+  v1::StagesOfRequest& stages = out.stages_ms.emplace();
+  stages.granted = watch.ms();
   if (written.repeated && (!arriving->take(id, steady_ms()) || !advice.empty())) {
-    out["advice"] = kRepeatedAdvice;
-    return out.dump();
+    out.access.advice = kRepeatedAdvice;
+    return out;
   }
   const std::uint64_t patience_ms = written.repeated ? kReceiveAgainMs : kReceiveTimeoutMs;
   if (!call.node.reading.wait_received(granted->grant, patience_ms)) {
     arriving->add(id, steady_ms());
     return still_arrives(call, *granted);
   }
-  out["stages_ms"]["received"] = watch.ms();
+  stages.received = watch.ms();
   TRY(const crypto::Secret plain, call.services.access.open_received(granted->grant, content.record,
                                                                      written.outcome.block_time));
-  return with_content(call, std::move(out), plain, emergency);
+  TRY(add_record_content(call.services, plain, emergency, in.treatment_of, out));
+  return out;
 }
 
-void add_versions_here(const Services& services, const RecordId& id, json& rows) {
+void add_versions_here(const Services& services, const RecordId& id,
+                       std::vector<v1::ListRecords::Row>& rows) {
   for (RecordRef ref{id, 1}; const auto facts = record_facts(services.state(), ref);
        ++ref.version) {
     if (!services.records.contains(ref)) continue;
     const InstitutionId& custodian = facts->record.custodian;
-    rows.push_back({{"record", id.hex()},
-                    {"version", ref.version},
-                    {"class", std::string(enum_name(facts->record.record_class))},
-                    {"level", static_cast<unsigned>(facts->version.level)},
-                    {"custodian", custodian.hex()},
-                    {"custodian_name", institution_name(services.state(), custodian)},
-                    {"held_as", custodian == services.self ? "own" : "received"}});
+    rows.push_back({.record = {id, ref.version},
+                    .class_ = facts->record.record_class,
+                    .level = static_cast<std::uint32_t>(facts->version.level),
+                    .custodian = custodian,
+                    .custodian_name = institution_name(services.state(), custodian),
+                    .held_as = custodian == services.self ? "own" : "received"});
   }
 }
 
-Result<std::string> list_records(const ApiCall& call) {
-  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
-  std::optional<RecordId> after;
-  if (const auto found = call.http.query.find("after"); found != call.http.query.end()) {
-    TRY(after, api::id_from<RecordId>(found->second, "'after'"));
-  }
+Result<v1::ListRecords::Out> list_records(const ApiCall& call, const v1::ListRecords::In& in) {
   TRY(call.node.index.wait());
-  json out = {{"records", json::array()}, {"next", nullptr}};
-  TRY(call.services.store.find_key(kHeldRecords, after, [&](const RecordId& id) {
-    add_versions_here(call.services, id, out["records"]);
-    if (out["records"].size() >= limit) out["next"] = id.hex();
-    return out["records"].size() >= limit;
+  v1::ListRecords::Out out;
+  TRY(call.services.store.find_key(kHeldRecords, in.after, [&](const RecordId& id) {
+    add_versions_here(call.services, id, out.records);
+    if (in.limit && out.records.size() >= *in.limit) out.next = id;
+    return out.next.has_value();
   }));
-  return out.dump();
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> record_routes() {
-  const std::string treatment = " treatment?:" + api::shape_of<v1::Treatment>();
   return {
-      {.method = "POST",
-       .path = "/v1/records",
-       /// `class` is `document` by default.
-       .summary = "Seals a medical record and registers it.",
-       .roles = {Role::clinician, Role::data_officer},
-       .retry = Retry::by_operation,
-       .members = {required(api::person_field()),
-                   {"class"},
-                   {"level", Field::number},
-                   required({"content_base64"})},
-       .allows_token = true,
-       .answer = "...Written record version:int commitment",
-       .handler = put_record},
-      {.method = "GET",
-       .path = "/v1/records",
-       /// Sorted by id, with all versions of a record on one page. `held_as` is `own` or
-       /// `received`.
-       .summary = "The records in the vault of this node.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .retry = Retry::runs_again,
-       .parameters = {{"limit", Field::count}, {"after"}},
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .answer = "records:[{record version:int class:RecordClass level:int custodian "
-                 "custodian_name held_as:'own'|'received'}] next:text|null",
-       .handler = list_records},
-      {.method = "POST",
-       .path = "/v1/records/*/read",
-       .summary = "Opens a record of this vault.",
-       .roles = kAnyMember,
-       .retry = Retry::by_operation,
-       .members = {{"purpose"},
-                   {"version", Field::number},
-                   {"registration"},
-                   {"treatment_of"},
-                   {"emergency"},
-                   api::person_field()},
-       .records_access = true,
-       .is_frequent = true,
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .answer = "...Written record version:int outcome:'read'|'denied' advice? papers?:[{record "
-                 "version:int}] content_base64?" +
-                 treatment,
-       .handler = read_record},
-      {.method = "POST",
-       .path = "/v1/records/*/request",
-       .summary = "Fetches a record from its custodian.",
-       .roles = kAnyMember,
-       .retry = Retry::by_operation,
-       .members = {{"purpose"},
-                   {"version", Field::number},
-                   {"treatment_of"},
-                   {"emergency"},
-                   api::person_field()},
-       .records_access = true,
-       .allows_token = true,
-       .answer = "...Written record version:int outcome:'granted'|'denied' advice? grant? "
-                 "stages_ms?:{granted:int received?:int} content_base64?" +
-                 treatment,
-       .handler = std::bind_front(request_record, std::make_shared<ArrivingRequests>())},
+      v1::route<v1::PutRecord>(put_record),
+      v1::route<v1::ListRecords>(list_records),
+      v1::route<v1::ReadRecord>(read_record),
+      v1::route<v1::RequestRecord>(
+          std::bind_front(request_record, std::make_shared<ArrivingRequests>())),
   };
 }
 

@@ -10,6 +10,7 @@
 #include "core/clock.h"
 #include "formats/input/table.h"
 #include "node/claims/accounts/account_agent.h"
+#include "node/claims/accounts/accounts_api.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/access/record_access.h"
@@ -22,11 +23,8 @@
 namespace baolian::node {
 namespace {
 
-using api::json;
 using contracts::AccountId;
 using contracts::AccountState;
-
-constexpr Roles kAccountants = {Role::claims_adjuster, Role::compliance, Role::data_officer};
 
 const char* account_phase(const Services& services, const AccountState& account) {
   if (account.settled_at != TimeMs{}) return "settled";
@@ -39,33 +37,35 @@ const InstitutionId& other_side(const Services& services, const AccountId& id) {
   return id.insurer == services.self ? id.reporter : id.insurer;
 }
 
-Result<json> account_json(AccountAgent& accounts, const Services& services, const AccountId& id) {
+Result<v1::MonthlyAccount> monthly_account(AccountAgent& accounts, const Services& services,
+                                           const AccountId& id) {
   TRY(const OpenedAccount opened, accounts.sums().open(id));
   const AccountState& row = opened.row;
   const InstitutionId& other = other_side(services, id);
-  const bool is_settled = row.settled_at != TimeMs{};
-  const auto reference = accounts.exchange().reference_of(row);
   const std::int64_t sum = opened.sum ? opened.sum->amount : 0;
-  return json{{"institution", other.hex()},
-              {"institution_name", institution_name(services.state(), other)},
-              {"month", contracts::civil_month_text(id.month)},
-              {"side", id.insurer == services.self ? "insurer" : "hospital"},
-              {"sum_fen", opened.sum ? json(sum) : json()},
-              {"entries", row.entries},
-              {"we_receive", sum != 0 && is_payer(id, sum, other)},
-              {"state", account_phase(services, row)},
-              {"due_ms", row.due.value},
-              {"settled_ms", is_settled ? json(row.settled_at.value) : json()},
-              {"settled_by_name",
-               is_settled ? json(institution_name(services.state(), row.settled_by)) : json()},
-              {"reference", reference ? json(*reference) : json()}};
+  v1::MonthlyAccount out{.institution = other,
+                         .institution_name = institution_name(services.state(), other),
+                         .month = contracts::civil_month_text(id.month),
+                         .side = id.insurer == services.self ? "insurer" : "hospital",
+                         .sum_fen = opened.sum ? std::optional(sum) : std::nullopt,
+                         .entries = row.entries,
+                         .we_receive = sum != 0 && is_payer(id, sum, other),
+                         .state = account_phase(services, row),
+                         .due_ms = row.due,
+                         .reference = accounts.exchange().reference_of(row)};
+  if (row.settled_at != TimeMs{}) {
+    out.settled_ms = row.settled_at;
+    out.settled_by_name = institution_name(services.state(), row.settled_by);
+  }
+  return out;
 }
 
-Result<std::string> list_accounts(AccountAgent& accounts, const ApiCall& call) {
+Result<v1::ListAccounts::Out> list_accounts(AccountAgent& accounts, const ApiCall& call,
+                                            const v1::ListAccounts::In& in) {
   const Services& services = call.services;
   std::optional<std::uint16_t> month;
-  if (call.http.query.contains("month")) {
-    TRY(month, read_month(call.http.query.at("month")));
+  if (in.month) {
+    TRY(month, read_month(*in.month));
   }
   const std::uint32_t present = contracts::civil_month(
       contracts::civil_day(account_time(services), services.genesis.utc_offset_minutes));
@@ -74,23 +74,23 @@ Result<std::string> list_accounts(AccountAgent& accounts, const ApiCall& call) {
     if (month) return one.account.month != *month;
     return one.settled_at != TimeMs{} && one.account.month + 1U < present;
   });
-  std::vector<json> listed;
+  v1::ListAccounts::Out out{.currency = services.genesis.currency};
   for (const AccountState& row : rows) {
-    TRY(listed.emplace_back(), account_json(accounts, services, row.account));
+    TRY(out.accounts.emplace_back(), monthly_account(accounts, services, row.account));
   }
-  std::ranges::stable_sort(listed, [](const json& a, const json& b) {
-    return std::tie(b["month"], a["institution_name"]) <
-           std::tie(a["month"], b["institution_name"]);
+  std::ranges::stable_sort(out.accounts, [](const auto& a, const auto& b) {
+    return std::tie(b.month, a.institution_name) < std::tie(a.month, b.institution_name);
   });
-  return json{{"currency", services.genesis.currency}, {"accounts", listed}}.dump();
+  return out;
 }
 
 /// The account between `own` and the institution of the path. Two institutions that are both
 /// insurer and hospital can have two in a month; then `side` says what `own` is.
 Result<AccountId> named_account(const ApiCall& call, const InstitutionId& own,
-                                const std::string& side) {
-  TRY(const auto other, api::id_from<InstitutionId>(call.path[2], "the institution"));
-  TRY(const std::uint16_t month, read_month(call.path[3]));
+                                const v1::AccountInput& in) {
+  const InstitutionId& other = in.institution;
+  const std::string& side = in.side;
+  TRY(const std::uint16_t month, read_month(in.month));
   if (!side.empty() && side != "insurer" && side != "hospital") {
     return api::bad_body("'side' must be insurer or hospital");
   }
@@ -110,15 +110,15 @@ Result<AccountId> named_account(const ApiCall& call, const InstitutionId& own,
 
 /// One more than `limit`, if there are more.
 Result<std::vector<contracts::DecisionRef>> entries_page(const ApiCall& call, const AccountId& id,
+                                                         const std::optional<std::string>& after,
                                                          std::size_t limit) {
   const Bytes prefix = contracts::keys::account_entries(id);
   Bytes from;
-  if (call.http.query.contains("after")) {
-    const std::string& after = call.http.query.at("after");
-    const std::size_t dot = after.find('.');
-    const auto claim = ClaimId::from_hex_text(after.substr(0, dot));
+  if (after) {
+    const std::size_t dot = after->find('.');
+    const auto claim = ClaimId::from_hex_text(after->substr(0, dot));
     const auto number =
-        dot == std::string::npos ? std::nullopt : api::parse_number(after.substr(dot + 1));
+        dot == std::string::npos ? std::nullopt : api::parse_number(after->substr(dot + 1));
     if (!claim || !number || *number > UINT16_MAX) {
       return api::bad_body("'after' must be 'next' of an answer");
     }
@@ -140,7 +140,7 @@ struct AccountEntry {
   contracts::ClaimState claim;
 };
 
-json account_entry_json(const Services& services, const AccountEntry& entry) {
+v1::PayoutOfAccount payout_of_account(const Services& services, const AccountEntry& entry) {
   const auto amounts =
       services.openings.amounts(services.state(), entry.ref.claim, entry.ref.number);
   const auto stay = entry.claim.reporter == services.self
@@ -148,27 +148,26 @@ json account_entry_json(const Services& services, const AccountEntry& entry) {
                         : std::nullopt;
   const std::string number =
       stay ? stay_number(services, entry.claim.encounter, stay->record_list) : "";
-  return {{"claim", entry.ref.claim.hex()},
-          {"decision", entry.ref.number},
-          {"decided_ms", entry.decision.decided_at.value},
-          {"stay_number", number.empty() ? json() : json(number)},
-          {"bill_version", entry.decision.payload_version},
-          {"payout_fen", amounts ? json(amounts->payout) : json()},
-          {"difference_fen", amounts ? json(amounts->difference) : json()}};
+  return {.claim = entry.ref.claim,
+          .decision = entry.ref.number,
+          .decided_ms = entry.decision.decided_at,
+          .stay_number = number.empty() ? std::nullopt : std::optional(number),
+          .bill_version = entry.decision.payload_version,
+          .payout_fen = amounts ? std::optional(amounts->payout) : std::nullopt,
+          .difference_fen = amounts ? std::optional(amounts->difference) : std::nullopt};
 }
 
-Result<std::string> show_account(AccountAgent& accounts, const ApiCall& call) {
+Result<v1::ShowAccount::Out> show_account(AccountAgent& accounts, const ApiCall& call,
+                                          const v1::ShowAccount::In& in) {
   const Services& services = call.services;
-  const auto& query = call.http.query;
-  TRY(const AccountId id,
-      named_account(call, services.self, query.contains("side") ? query.at("side") : ""));
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(json out, account_json(accounts, services, id));
-  TRY(std::vector<contracts::DecisionRef> page, entries_page(call, id, limit));
-  out["next"] = nullptr;
+  TRY(const AccountId id, named_account(call, services.self, in.account));
+  const auto limit = std::min<std::size_t>(in.limit.value_or(api::kPageMax), api::kPageMax);
+  v1::ShowAccount::Out out{.currency = services.genesis.currency};
+  TRY(out.account, monthly_account(accounts, services, id));
+  TRY(std::vector<contracts::DecisionRef> page, entries_page(call, id, in.after, limit));
   if (page.size() > limit) {
     page.pop_back();
-    out["next"] = page.back().claim.hex() + "." + std::to_string(page.back().number);
+    out.next = page.back().claim.hex() + "." + std::to_string(page.back().number);
   }
   std::vector<AccountEntry> entries;
   std::map<ClaimId, contracts::RecordRef> bills;
@@ -181,20 +180,18 @@ Result<std::string> show_account(AccountAgent& accounts, const ApiCall& call) {
   }
   TRY(call.node.monitor.expect_blocks());
   TRY(const ClaimView view, services.access.view_payouts(call.member, bills));
-  json payouts = json::array();
   for (const AccountEntry& entry : entries) {
-    if (view.shows(entry.ref.claim)) payouts.push_back(account_entry_json(services, entry));
+    if (view.shows(entry.ref.claim)) out.payouts.push_back(payout_of_account(services, entry));
   }
-  out["currency"] = services.genesis.currency;
-  out["refused"] = entries.size() - payouts.size();
-  out["payouts"] = std::move(payouts);
-  return out.dump();
+  out.refused = entries.size() - out.payouts.size();
+  return out;
 }
 
 /// The caller's institution received the money.
-Result<OpenedAccount> account_as_receiver(AccountAgent& accounts, const ApiCall& call) {
+Result<OpenedAccount> account_as_receiver(AccountAgent& accounts, const ApiCall& call,
+                                          const v1::ConfirmAccount::In& in) {
   const Services& services = call.services;
-  const auto id = named_account(call, services.self, api::text_or(call.body, "side", ""));
+  const auto id = named_account(call, services.self, in.account);
   if (!id && id.error().code == Errc::not_found &&
       api::is_own_kind(services, ledger::InstitutionKind::regulator)) {
     return api::bad_body("a regulator names the payer, and the silent receiver in 'with' (--with)");
@@ -209,7 +206,7 @@ Result<OpenedAccount> account_as_receiver(AccountAgent& accounts, const ApiCall&
                       institution_name(services.state(), other) +
                       " confirms it when the money has arrived");
   }
-  if (!out.sum && !call.body.contains("amount_fen")) {
+  if (!out.sum && !in.amount_fen) {
     return api::bad_body(
         "this node lacks the amount of a payout and cannot tell the sum; state the amount that "
         "arrived in 'amount_fen' (--amount)");
@@ -218,15 +215,16 @@ Result<OpenedAccount> account_as_receiver(AccountAgent& accounts, const ApiCall&
 }
 
 /// A regulator's officer signs for the receiver that `with` names.
-Result<OpenedAccount> account_as_officer(const ApiCall& call) {
+Result<OpenedAccount> account_as_officer(const ApiCall& call, const v1::AccountInput& account,
+                                         const std::string& with) {
   const Services& services = call.services;
   if (!api::is_own_kind(services, ledger::InstitutionKind::regulator) ||
       !call.member.has(Role::compliance)) {
     return fail(Errc::not_authorized,
                 "only a regulator's compliance officer confirms for another institution");
   }
-  TRY(const auto receiver, api::id_member<InstitutionId>(call.body, "with"));
-  TRY(const AccountId id, named_account(call, receiver, api::text_or(call.body, "side", "")));
+  TRY(const auto receiver, api::id_from<InstitutionId>(with, "'with'"));
+  TRY(const AccountId id, named_account(call, receiver, account));
   OpenedAccount out{contracts::find_account(services.state(), id).value_or(AccountState{}),
                     std::nullopt};
   TRY(check_account_is_due(services, out.row));
@@ -238,26 +236,25 @@ Result<OpenedAccount> account_as_officer(const ApiCall& call) {
       "a regulator signs for the receiver from " + contracts::civil_date_text(day) + " on");
 }
 
-Result<std::string> confirm_account(AccountAgent& accounts, const ApiCall& call) {
+Result<v1::WrittenOrToSign> confirm_account(AccountAgent& accounts, const ApiCall& call,
+                                            const v1::ConfirmAccount::In& in) {
   const Services& services = call.services;
   const Stopwatch watch;
   AccountExchange::Confirmation asked;
   TRY(asked.request, api::request_id(call, call.body));
   TRY(const auto before, api::written_before<contracts::AccountsSettle>(services, asked.request));
-  if (before) return api::write_fields(*before, watch.ms()).dump();
-  TRY(asked.reference, api::text(call.body, "reference"));
+  if (before) return v1::nothing_to_sign(api::receipt_of(*before, watch.ms()));
+  asked.reference = in.reference;
   if (asked.reference.find_first_not_of(' ') == std::string::npos ||
       asked.reference.size() > BankReference::kBytesMax ||
       input::printable(asked.reference) != asked.reference) {
     return api::bad_body("'reference' is the bank's number of the payment: one line, at most " +
                          std::to_string(BankReference::kBytesMax) + " bytes");
   }
-  TRY(const std::uint64_t amount, api::number_or(call.body, "amount_fen", 0, 0, INT64_MAX));
-  TRY(const bool employee_signs, api::flag_or(call.body, "employee_signs", false));
-  const bool is_officer = call.body.contains("with");
-  TRY(asked.account, is_officer ? account_as_officer(call) : account_as_receiver(accounts, call));
-  TRY(asked.payer, api::id_from<InstitutionId>(call.path[2], "the institution"));
-  const bool signs = employee_signs || is_officer;
+  TRY(asked.account, in.with ? account_as_officer(call, in.account, *in.with)
+                             : account_as_receiver(accounts, call, in));
+  asked.payer = in.account.institution;
+  const bool signs = in.employee_signs || in.with;
   asked.employee =
       contracts::Originator{services.self, call.member.member.id,
                             signs ? contracts::SignedBy::member : contracts::SignedBy::institution};
@@ -265,22 +262,21 @@ Result<std::string> confirm_account(AccountAgent& accounts, const ApiCall& call)
                                 contracts::civil_month_text(asked.account.row.account.month)};
   TRY(call.node.monitor.expect_blocks());
   TRY(AccountExchange::Countersigned answer, accounts.exchange().ask(asked));
-  if (call.body.contains("amount_fen") &&
-      amount != static_cast<std::uint64_t>(std::abs(answer.sum))) {
+  if (in.amount_fen && *in.amount_fen != static_cast<std::uint64_t>(std::abs(answer.sum))) {
     return refuse(Errc::rejected, contracts::Code::account_sum_differs,
                   "the payer owes another amount than the one that you state");
   }
   TRY(action.log(asked.reference));
-  if (signs) return api::for_employee(call, answer.operation).dump();
+  if (signs) return api::for_employee(call, answer.operation);
   TRY(const OperationOutcome outcome,
       action.step(api::send(services, std::move(answer.operation))));
-  return api::write_fields(outcome, watch.ms()).dump();
+  return v1::nothing_to_sign(v1::receipt_of(outcome, watch.ms()));
 }
 
 }  // namespace
 
 Result<std::uint16_t> read_month(const std::string& text) {
-  const auto day = api::civil_day_or({{"month", text + "-01"}}, "month", std::nullopt);
+  const auto day = v1::day_of(text + "-01", "month");
   if (!day || contracts::civil_month(*day) >= UINT16_MAX) {
     return api::bad_body("'month' must be a month such as 2027-03");
   }
@@ -289,46 +285,9 @@ Result<std::uint16_t> read_month(const std::string& text) {
 
 std::vector<ApiRoute> account_routes(AccountAgent& accounts) {
   return {
-      {.method = "GET",
-       .path = "/v1/accounts",
-       /// The newest month comes first. Without `month`: this month, the last month, and all
-       /// unsettled accounts.
-       .summary = "The monthly accounts of this institution with their sums.",
-       .roles = kAccountants,
-       .retry = Retry::runs_again,
-       .parameters = {{"month"}},
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .answer = "currency accounts:[Account={institution institution_name month "
-                 "side:'insurer'|'hospital' sum_fen:int|null entries:int we_receive:bool "
-                 "state:'open'|'due'|'overdue'|'settled' due_ms:int settled_ms:int|null "
-                 "settled_by_name:text|null reference:text|null}]",
-       .handler = std::bind_front(list_accounts, std::ref(accounts))},
-      {.method = "GET",
-       .path = "/v1/accounts/*/*",
-       .summary = "The account of one month with another institution, and the payouts behind it.",
-       .roles = kAccountants,
-       .retry = Retry::runs_again,
-       .parameters = {{"side"}, {"after"}, {"limit", Field::count}},
-       .records_access = true,
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .answer = "...Account currency refused:int next:text|null payouts:[AccountPayout={claim "
-                 "decision:int decided_ms:int stay_number:text|null bill_version:int "
-                 "payout_fen:int|null difference_fen:int|null}]",
-       .handler = std::bind_front(show_account, std::ref(accounts))},
-      {.method = "POST",
-       .path = "/v1/accounts/*/*/confirm",
-       .summary = "Confirms that the money of a month has arrived, which settles the account.",
-       .roles = kAccountants,
-       .retry = Retry::by_operation,
-       .members = {required({"reference"}),
-                   {"amount_fen", Field::number},
-                   {"with"},
-                   {"side"},
-                   {"employee_signs", Field::flag}},
-       .answer = "...WrittenOrToSign",
-       .handler = std::bind_front(confirm_account, std::ref(accounts))},
+      v1::route<v1::ListAccounts>(std::bind_front(list_accounts, std::ref(accounts))),
+      v1::route<v1::ShowAccount>(std::bind_front(show_account, std::ref(accounts))),
+      v1::route<v1::ConfirmAccount>(std::bind_front(confirm_account, std::ref(accounts))),
   };
 }
 

@@ -9,8 +9,8 @@
 #include "contracts/consent/consent.h"
 #include "core/normalized_text.h"
 #include "node/claims/common/claim_index.h"
+#include "node/claims/common/ids_api.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
-#include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/store/tables.h"
 
@@ -55,23 +55,16 @@ bool concerns_us(const Services& services, IdKind kind, const Hash& id) {
   return true;
 }
 
-std::set<std::string> comma_separated(const ApiCall& call, const char* name) {
-  const auto found = call.http.query.find(name);
-  std::istringstream in(found == call.http.query.end() ? "" : found->second);
+std::set<std::string> comma_separated(const std::string& text) {
+  std::istringstream in(text);
   std::set<std::string> out;
   for (std::string one; std::getline(in, one, ',');) out.insert(one);
   return out;
 }
 
-struct FoundIds {
-  std::vector<Hash> ids;
-
-  FIELDS(FoundIds){FIELD(ids, at_most(1'000'000), "ascending")};
-};
-
-Result<FoundIds> complete_ids(const ApiCall& call) {
-  const auto kinds = comma_separated(call, "kinds");
-  const auto beginnings = comma_separated(call, "digits");
+Result<v1::CompleteIds::Out> complete_ids(const ApiCall& call, const v1::CompleteIds::In& in) {
+  const auto kinds = comma_separated(in.kinds);
+  const auto beginnings = comma_separated(in.digits);
   if (kinds.empty() || beginnings.empty()) return api::bad_body("give 'kinds' and 'digits'");
   std::set<Hash> found;
   for (const std::string& name : kinds) {
@@ -82,7 +75,7 @@ Result<FoundIds> complete_ids(const ApiCall& call) {
       for (const Hash& id : ids_beginning_with(call.services, kind, *digits)) found.insert(id);
     }
   }
-  return FoundIds{{found.begin(), found.end()}};
+  return v1::CompleteIds::Out{{found.begin(), found.end()}};
 }
 
 }  // namespace
@@ -134,16 +127,6 @@ Result<std::vector<ClaimId>> claims_under_policy(const Services& services, const
   return out;
 }
 
-std::vector<ApiRoute> id_routes() {
-  return {{.method = "GET",
-           .path = "/v1/ids",
-           .summary = "The ids that begin with these digits.",
-           .roles = kAnyMember,
-           .retry = Retry::runs_again,
-           .parameters = {{"kinds"}, {"digits"}},
-           .in_upgrade_mode = true,
-           .answer = api::members_of<FoundIds>(),
-           .handler = api::answer(complete_ids)}};
-}
+std::vector<ApiRoute> id_routes() { return {v1::route<v1::CompleteIds>(complete_ids)}; }
 
 }  // namespace baolian::node

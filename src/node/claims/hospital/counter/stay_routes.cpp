@@ -18,6 +18,7 @@
 #include "node/claims/hospital/counter/looks.h"
 #include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
+#include "node/claims/hospital/discharges/discharges_api.h"
 #include "node/claims/hospital/drafts/bill_file.h"
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/patient_names.h"
@@ -25,7 +26,6 @@
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
-#include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
@@ -34,8 +34,6 @@
 
 namespace baolian::node {
 namespace {
-
-using api::json;
 
 struct StayParts {
   const ReportedStays& reported;
@@ -373,37 +371,30 @@ Result<v1::ShowPayers::Out> show_payers(const StayParts& parts, const ApiCall& c
   return out;
 }
 
-Result<std::string> check_discharges(const ApiCall& call) {
+Result<v1::CheckDischarges::Out> check_discharges(const ApiCall& call,
+                                                  const v1::CheckDischarges::In& in) {
   TRY(const BillFile sent, bill_file_of(call, FileUse::check));
-  TRY(const std::uint64_t is_draft, api::query_number(call.http, "draft", 0));
   TagScope tags(call.services);
   TRY(const fhir::DischargeFile file,
-      call.node.discharges.check(sent.request, tags, is_draft == 1 ? kDraftDaysAhead : 0));
-  json out = {
-      {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
+      call.node.discharges.check(sent.request, tags, in.draft ? kDraftDaysAhead : 0));
+  v1::CheckDischarges::Out out{.rest = {unread_stays(file.skipped), file.passed_over}};
   TRY(const std::vector<ExaminedBill> examined,
       call.node.discharges.examine(file.discharges, sent.request));
   for (std::size_t i = 0; i < examined.size(); ++i) {
     const fhir::Discharge& one = file.discharges[i];
     const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
-    json bill = api::answer_json(bill_summary(one.payload));
-    bill["patient_name"] = one.patient_name;
-    bill["bill_version"] = earlier ? earlier->state.payload.version : 0;
-    bill["faults"] = api::answer_json(examined[i].faults);
-    bill["notes"] = json::array();
-    bill["warnings"] = api::answer_json(bill_warnings(call.services, one.payload));
-    bill["report"] = !earlier                                                 ? "new"
-                     : is_repetition(*earlier, one.payload)                   ? "repeated"
-                     : earlier->has_decision || !earlier->takes_corrections() ? "too_late"
-                                                                              : "correction";
-    out["bills"].push_back(std::move(bill));
+    v1::CheckDischarges::Bill& bill = out.bills.emplace_back();
+    bill.summary = bill_summary(one.payload);
+    bill.summary.patient_name = one.patient_name;
+    bill.bill_version = earlier ? earlier->state.payload.version : 0;
+    bill.faults = examined[i].faults;
+    bill.warnings = bill_warnings(call.services, one.payload);
+    bill.report = !earlier                                                 ? "new"
+                  : is_repetition(*earlier, one.payload)                   ? "repeated"
+                  : earlier->has_decision || !earlier->takes_corrections() ? "too_late"
+                                                                           : "correction";
   }
-  for (const auto& stay : file.skipped) {
-    out["skipped"].push_back({{"encounter", stay.encounter_number},
-                              {"error", errc_name(stay.error.code)},
-                              {"message", stay.error.context}});
-  }
-  return out.dump();
+  return out;
 }
 
 }  // namespace
@@ -412,29 +403,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
                                   const ClaimFiler& filer, Counter& counter) {
   const StayParts parts{reported, unfiled, filer, counter};
   return {
-      {.method = "POST",
-       .path = "/v1/discharges/check",
-       /// Stores no bill. `draft=1` reads the file as a preview does. `report` is `new`,
-       /// `repeated`, `correction` or `too_late`. `aid_fen` includes other funds. `faults` lacks
-       /// those that only a bureau can find. `bill_version` is that of the reported bill, or 0.
-       .summary = "Checks the stays of a file without reporting them.",
-       .roles = {Role::clinician, Role::data_officer},
-       .retry = Retry::runs_again,
-       .parameters = {{"base_cost_item", Field::flag},
-                      {"encoding"},
-                      {"sender"},
-                      {"draft", Field::flag},
-                      {"draft_id"},
-                      {"bill_version", Field::number}},
-       .takes_file = true,
-       .allows_token = true,
-       .answer = "bills:[{...BillSummary bill_version:int "
-                 "report:'new'|'repeated'|'correction'|'too_late' faults:[" +
-                 api::shape_of<BillFault>() + "] notes:[" + api::shape_of<BillFault>() +
-                 "] warnings:[" + api::shape_of<BillFault>() +
-                 "]}] "
-                 "skipped:[{encounter error message}] passed_over:[text]",
-       .handler = check_discharges},
+      v1::route<v1::CheckDischarges>(check_discharges),
       v1::route<v1::ListStays>(std::bind_front(list_stays, parts)),
       v1::route<v1::FindStays>(std::bind_front(find_stays, parts)),
       v1::route<v1::ShowStay>(std::bind_front(show_stay, parts)),

@@ -115,16 +115,25 @@ Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, Tag
   return std::move(read.discharges.front());
 }
 
-Result<nlohmann::json> task_for_sender(const ApiCall& call, const StaffTask& task) {
+std::vector<v1::UnreadStay> unread_stays(const std::vector<fhir::SkippedStay>& skipped) {
+  std::vector<v1::UnreadStay> out;
+  out.reserve(skipped.size());
+  for (const fhir::SkippedStay& one : skipped) {
+    out.push_back(
+        {one.encounter_number, std::string(errc_name(one.error.code)), one.error.context});
+  }
+  return out;
+}
+
+Result<v1::ShownTask> task_for_sender(const ApiCall& call, const StaffTask& task) {
   TRY(log_task_look(call.services, call.member, task));
-  TRY(const v1::ShownTask shown, shown_task(call.services.tasks, task));
-  return api::answer_json(shown);
+  return shown_task(call.services.tasks, task);
 }
 
 Error stop_request(const ApiCall& call, const StaffTask& task, Error stop) {
-  auto shown = task_for_sender(call, task);
+  const auto shown = task_for_sender(call, task);
   if (!shown) return shown.error();
-  call.task = std::make_shared<const nlohmann::json>(*std::move(shown));
+  call.task = std::make_shared<const nlohmann::json>(api::answer_json(*shown));
   const auto accept = accepted_fingerprint(call);
   if (!accept || !*accept) return stop;
   // The fingerprint may have answered the question before this one.

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "node/claims/hospital/discharges/discharge_reporter.h"
+#include "node/claims/hospital/discharges/discharges_api.h"
 #include "node/claims/hospital/drafts/drafts_api.h"
 #include "node/runtime/api/api_route.h"
 
@@ -30,6 +31,8 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use);
 Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, TagScope& tags,
                                   std::uint32_t days_ahead = 0);
 
+std::vector<v1::UnreadStay> unread_stays(const std::vector<fhir::SkippedStay>& skipped);
+
 struct FoundDraft {
   Hash id{};
   InboxMessage message{};
@@ -43,7 +46,7 @@ inline DraftId draft_id_of(const Hash& message) {
 }
 
 /// The facts for the sender of a bill. Its look is recorded.
-Result<nlohmann::json> task_for_sender(const ApiCall& call, const StaffTask& task);
+Result<v1::ShownTask> task_for_sender(const ApiCall& call, const StaffTask& task);
 /// The error `stop` with these facts. Errc::request_conflict if the request has accepted others.
 Error stop_request(const ApiCall& call, const StaffTask& task, Error stop);
 /// Stops a request whose message waits as a whole.

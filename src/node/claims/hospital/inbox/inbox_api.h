@@ -1,4 +1,4 @@
-/// The route of a hospital's inbox (docs/spec/counter.md).
+/// The routes of a hospital's inbox (docs/spec/counter.md).
 #pragma once
 
 #include "node/runtime/api/typed_route.h"
@@ -44,6 +44,37 @@ struct ListInbox {
   RECORD(Out,
       (std::vector<ListedMessage>, messages, "the newest first"),
       (std::optional<Hash>, next, "for `after`; null on the last page"));
+};
+
+struct ListRejectedStays {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/rejected-stays",
+      .summary = "Stays that a clerk must check, because their newest file may not be reported.",
+      .roles = {Role::clinician, Role::data_officer},
+      .retry = Retry::runs_again,
+      .allows_token = true,
+      .in_upgrade_mode = true,
+  };
+  using In = NoInputs;
+  RECORD(Row,
+      (Hash, id, "the `fingerprint` of its task"),
+      (std::string, number, "of the stay, as written"),
+      (std::string, code, "its first fault or error"),
+      (TimeMs, arrived_ms, "time of the task's newest fact"));
+  RECORD(Out, (std::vector<Row>, stays, "the oldest first"));
+};
+
+struct CloseRejectedStay {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/rejected-stays/*/close",
+      .summary = "Takes a stay off that list: its reported bill is right, or it needs none.",
+      .roles = {Role::data_officer},
+      .retry = Retry::kept_answer,
+  };
+  RECORD(In, (Hash, id, "as in that list", .place = Place::path));
+  RECORD(Out, (std::string, number, "of the stay, as written"));
 };
 
 }  // namespace baolian::node::v1

@@ -91,16 +91,12 @@ Result<std::vector<RejectedTask>> rejected_tasks(const StaffTasks& tasks) {
   return out;
 }
 
-Result<std::string> list_rejected_stays(const ApiCall& call) {
+Result<v1::ListRejectedStays::Out> list_rejected_stays(const ApiCall& call, v1::NoInputs /*in*/) {
   TRY(const auto rows, rejected_tasks(call.services.tasks));
-  api::json stays = api::json::array();
-  for (const RejectedTask& one : rows) {
-    stays.push_back({{"id", one.fingerprint.hex()},
-                     {"number", one.task.label},
-                     {"code", one.code},
-                     {"arrived_ms", one.arrived.value}});
-  }
-  return api::json{{"stays", stays}}.dump();
+  v1::ListRejectedStays::Out out;
+  for (const RejectedTask& one : rows)
+    out.stays.push_back({one.fingerprint, one.task.label, one.code, one.arrived});
+  return out;
 }
 
 /// The choice that leaves the stay as it is reported.
@@ -111,18 +107,18 @@ std::string choice_to_close(const StaffTask& task) {
   return task.choices.back();
 }
 
-Result<std::string> close_rejected_stay(const ApiCall& call) {
+Result<v1::CloseRejectedStay::Out> close_rejected_stay(const ApiCall& call,
+                                                       const v1::CloseRejectedStay::In& in) {
   StaffTasks& tasks = call.services.tasks;
-  TRY(const Hash id, api::id_from<Hash>(call.path[2], "the rejected stay"));
   TRY(const auto rows, rejected_tasks(tasks));
-  const auto found = std::ranges::find(rows, id, &RejectedTask::fingerprint);
+  const auto found = std::ranges::find(rows, in.id, &RejectedTask::fingerprint);
   if (found == rows.end())
     return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
   const StaffTask& task = found->task;
   TRY(api::log_action(call.services, call.member, "stay rejected --close", task.label, ""));
   TRY(tasks.answer(call, *tasks.kind_named(task.kind), task.subject,
-                   {.fingerprint = id, .choice = choice_to_close(task)}));
-  return api::json{{"number", task.label}}.dump();
+                   {.fingerprint = in.id, .choice = choice_to_close(task)}));
+  return v1::CloseRejectedStay::Out{task.label};
 }
 
 }  // namespace
@@ -130,22 +126,8 @@ Result<std::string> close_rejected_stay(const ApiCall& call) {
 std::vector<ApiRoute> inbox_routes() {
   return {
       v1::route<v1::ListInbox>(list_inbox),
-      {.method = "GET",
-       .path = "/v1/rejected-stays",
-       .summary = "Stays that a clerk must check, because their newest file may not be reported.",
-       .roles = {Role::clinician, Role::data_officer},
-       .retry = Retry::runs_again,
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .answer = "stays:[{id number code arrived_ms:int}]",
-       .handler = list_rejected_stays},
-      {.method = "POST",
-       .path = "/v1/rejected-stays/*/close",
-       .summary = "Takes a stay off that list: its reported bill is right, or it needs none.",
-       .roles = {Role::data_officer},
-       .retry = Retry::kept_answer,
-       .answer = "number",
-       .handler = close_rejected_stay},
+      v1::route<v1::ListRejectedStays>(list_rejected_stays),
+      v1::route<v1::CloseRejectedStay>(close_rejected_stay),
   };
 }
 
