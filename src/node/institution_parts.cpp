@@ -685,7 +685,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  flag_routes(all.staff_checker),
                  risk_rule_routes(),
                  mailing_routes(all.letters->letters(), *all.letter_counter),
-                 all.audit->routes(desk::bill_json),
+                 all.audit->routes(desk::bill_answer),
                  governance,
                  administrator_routes(governance),
                  all.backups.routes(),
@@ -731,7 +731,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  recovering_routes(),
                  sender_routes(),
                  fhir_claim_routes(),
-                 fhir_audit_routes(all.audit->routes(desk::bill_json))});
+                 fhir_audit_routes(all.audit->routes(desk::bill_answer))});
 }
 
 }  // namespace baolian::node

@@ -1,5 +1,3 @@
-#include <nlohmann/json.hpp>
-
 #include "node/claims/insurer/desk/bill_changes.h"
 #include "node/persons/correspondence/letter_text.h"
 #include "support/catch.h"
@@ -26,8 +24,8 @@ TEST_CASE("bill changes: an invoice that is issued again changes no item", "[des
                                           bill_with_items("2", {{"drug", 200}, {"bed", 100}}));
   CHECK(changes.items.empty());
   REQUIRE(changes.invoices.size() == 2);
-  CHECK(changes.invoices[0]["change"] == "removed");
-  CHECK(changes.invoices[1]["change"] == "added");
+  CHECK(changes.invoices[0].change == "removed");
+  CHECK(changes.invoices[1].change == "added");
 }
 
 TEST_CASE("bill changes: equal items are paired first, and a return is negative", "[desk]") {
@@ -36,10 +34,10 @@ TEST_CASE("bill changes: equal items are paired first, and a return is negative"
   const auto items =
       desk::bill_changes(bill_with_items("1", {{"drug", 100}, {"drug", 200}}), after).items;
   REQUIRE(items.size() == 2);
-  CHECK(items[0]["before"]["amount_fen"] == 200);
-  CHECK(items[0]["after"]["amount_fen"] == 250);
-  CHECK(items[1]["change"] == "added");
-  CHECK(items[1]["after"]["amount_fen"] == -30);
+  CHECK(items[0].before.value().amount_fen == 200);
+  CHECK(items[0].after.value().amount_fen == 250);
+  CHECK(items[1].change == "added");
+  CHECK(items[1].after.value().amount_fen == -30);
 }
 
 TEST_CASE("letter: where the difference goes", "[letters]") {

@@ -7,6 +7,7 @@
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/insurer/cases/case_tasks.h"
+#include "node/claims/insurer/cases/cases_api.h"
 #include "node/claims/insurer/cases/overpayments.h"
 #include "node/claims/insurer/cases/payout_checker.h"
 #include "node/claims/insurer/cases/payout_checks.h"
@@ -29,7 +30,6 @@
 namespace baolian::node {
 namespace {
 
-using api::json;
 using contracts::ClaimState;
 using CaseKey = std::pair<TimeMs, ClaimId>;
 
@@ -82,6 +82,22 @@ contracts::BothLanguages product_name(const Staff& staff, const ProductId& id,
   return product ? product->name : contracts::BothLanguages();
 }
 
+v1::CaseAmounts amounts_of_case(const ClaimCase& one) {
+  if (one.task.kind == "possible_death") return {.paid_fen = one.payout->paid};
+  v1::CaseAmounts out;
+  for (const TaskFact& fact : one.task.facts) {
+    if (!fact.fen) continue;
+    const auto amount = static_cast<std::uint64_t>(*fact.fen);
+    if (fact.name == "kept") out.kept_fen = amount;
+    if (fact.name == "by_terms") out.by_terms_fen = amount;
+    if (fact.name == "unpaid") out.unpaid_fen = amount;
+    // This route counts open orders as paid, as the decisions do.
+    if (fact.name == "paid") out.paid_fen = one.payout->paid;
+    if (fact.name == "overpayment") out.overpayment_fen = one.payout->paid - *one.payout->due;
+  }
+  return out;
+}
+
 /// Stays without a claim follow all claims. Their cursor is this text and the stay.
 constexpr std::string_view kAfterStay = "stay.";
 
@@ -130,7 +146,7 @@ class CaseList {
 
   Result<void> add_own_stays(const std::optional<EncounterId>& after) {
     Result<void> added = ok();
-    if (!next_.is_null()) return added;
+    if (next_) return added;
     TRY(services_.store.find_key(kOwnStays, after, [&](const EncounterId& stay) {
       added = add_own_stay(stay);
       return !added || is_full(std::string(kAfterStay) + stay.hex());
@@ -139,69 +155,63 @@ class CaseList {
   }
 
   /// The amounts of a case are shown once the access to its claim is recorded.
-  Result<json> answer(bool with_amounts) {
-    json out = {{"next", next_},
-                {"payouts_checked", staff_.cases.parts().payouts.has_checked_all()}};
-    if (with_amounts) out["currency"] = services_.genesis.currency;
+  Result<v1::ListCases::Out> answer(bool with_amounts) {
+    v1::ListCases::Out out{.next = next_,
+                           .payouts_checked = staff_.cases.parts().payouts.has_checked_all()};
+    if (with_amounts) out.currency = services_.genesis.currency;
     if (with_amounts && !amounts_.empty()) {
-      TRY(out["access_height"], add_amounts());
+      TRY(out.access_height, add_amounts());
     }
-    out["cases"] = std::move(cases_);
+    out.cases = std::move(cases_);
     return out;
   }
 
  private:
   bool is_full(std::string cursor) {
     if (cases_.size() >= limit_) next_ = std::move(cursor);
-    return !next_.is_null();
+    return next_.has_value();
   }
 
-  json& add_row(const ClaimCase& one, const PolicyId& policy, const EncounterId& stay,
-                const InstitutionId& reporter, TimeMs filed_at) {
+  v1::ListedCase& add_row(const ClaimCase& one, const PolicyId& policy, const EncounterId& stay,
+                          const InstitutionId& reporter, TimeMs filed_at) {
     const auto terms =
         contracts::find_policy(services_.state(), policy).value_or(contracts::PolicyState{});
     contracts::BothLanguages& product = products_[{terms.product, terms.product_version}];
     if (product.zh.empty()) product = product_name(staff_, terms.product, terms.product_version);
-    cases_.push_back({{"claim", ""},
-                      {"task", task_id(one.task)},
-                      {"case", listed_name(one)},
-                      {"work", listed_name(one)},
-                      {"signed", false},
-                      {"policy", policy.hex()},
-                      {"stay", stay.hex()},
-                      {"product_name", product.zh},
-                      {"product_name_en", product.en},
-                      {"reporter_name", institution_name(services_.state(), reporter)},
-                      {"filed_ms", filed_at.value}});
+    cases_.push_back({.task = task_id(one.task),
+                      .case_ = std::string(listed_name(one)),
+                      .work = std::string(listed_name(one)),
+                      .policy = policy,
+                      .stay = stay,
+                      .product_name = product.zh,
+                      .product_name_en = product.en,
+                      .reporter_name = institution_name(services_.state(), reporter),
+                      .filed_ms = filed_at});
     return cases_.back();
   }
 
   void add_case(const claims::ClaimRows& rows, const ClaimCase& one) {
     const ClaimState& claim = rows.claim;
-    json& row = add_row(one, claim.policy, claim.encounter, claim.reporter, claim.filed_at);
-    row["claim"] = rows.id.hex();
-    row["state"] = enum_name(claim.phase);
-    row["signed"] = !staff_.pending.approved_for(rows.id, claim.next_decision).empty();
+    v1::ListedCase& row =
+        add_row(one, claim.policy, claim.encounter, claim.reporter, claim.filed_at);
+    row.claim = rows.id.hex();
+    row.state = claim.phase;
+    row.signed_ = !staff_.pending.approved_for(rows.id, claim.next_decision).empty();
     if (one.task.kind == "decision" || one.task.kind == "review_requested") {
-      if (const char* work = review_work(staff_, rows, call_.member.member.id)) row["work"] = work;
+      if (const char* work = review_work(staff_, rows, call_.member.member.id)) row.work = work;
     }
-    if (one.payout && ends_by_recomputing(one.payout->kind)) row["recompute"] = true;
-    json amounts;
-    if (one.task.kind == "possible_death") amounts["paid_fen"] = one.payout->paid;
+    if (one.payout && ends_by_recomputing(one.payout->kind)) row.recompute = true;
     for (const TaskFact& fact : one.task.facts) {
-      if (fact.name == "due" && fact.at_ms) row["due_ms"] = fact.at_ms->value;
-      if (fact.name.starts_with("held_") && !row.contains(fact.name)) row[fact.name] = fact.text;
-      if (fact.fen && one.task.kind != "possible_death") amounts[fact.name + "_fen"] = *fact.fen;
+      if (fact.name == "due" && fact.at_ms) row.due_ms = fact.at_ms;
+      if (fact.name == "held_by" && !row.held_by) row.held_by = fact.text;
+      if (fact.name == "held_because" && !row.held_because) row.held_because = fact.text;
     }
-    // This route counts open orders as paid, as the decisions do.
-    if (amounts.contains("paid_fen")) amounts["paid_fen"] = one.payout->paid;
-    if (amounts.contains("overpayment_fen"))
-      amounts["overpayment_fen"] = one.payout->paid - *one.payout->due;
-    if (!amounts.is_null()) amounts_[cases_.size() - 1] = {rows.id, std::move(amounts)};
+    const v1::CaseAmounts amounts = amounts_of_case(one);
+    if (amounts != v1::CaseAmounts()) amounts_[cases_.size() - 1] = {rows.id, amounts};
   }
 
   /// Returns the height of the recorded accesses.
-  Result<std::uint64_t> add_amounts() {
+  Result<Height> add_amounts() {
     std::set<ClaimId> ids;
     for (const auto& one : amounts_) ids.insert(one.second.first);
     TRY(const ClaimView view,
@@ -209,53 +219,46 @@ class CaseList {
     for (const auto& [place, of_claim] : amounts_) {
       const auto& [id, amounts] = of_claim;
       if (!view.shows(id)) continue;
-      cases_[place].update(amounts);
-      if (!amounts.contains("kept_fen")) continue;
+      cases_[place].amounts = amounts;
+      if (!amounts.kept_fen) continue;
       const auto taken_over = kept_not_owed(services_, call_.node.contents, id);
-      if (taken_over) cases_[place]["taken_over_fen"] = *taken_over;
+      if (taken_over) cases_[place].amounts.taken_over_fen = *taken_over;
     }
-    return view.height.value;
+    return view.height;
   }
 
   const Staff& staff_;
   const Services& services_;
   const ApiCall& call_;
   const std::uint64_t limit_;
-  json cases_ = json::array();
-  json next_;
+  std::vector<v1::ListedCase> cases_;
+  std::optional<std::string> next_;
   std::set<ClaimId> listed_;
-  std::map<std::size_t, std::pair<ClaimId, json>> amounts_;  ///< by place in cases_
+  std::map<std::size_t, std::pair<ClaimId, v1::CaseAmounts>> amounts_;  ///< by place in cases_
   std::map<std::pair<ProductId, std::uint32_t>, contracts::BothLanguages> products_;
 };
 
-Result<void> add_page(const ApiCall& call, CaseList& list) {
-  const auto& query = call.http.query;
-  if (const auto claim = query.find("claim"); claim != query.end()) {
-    TRY(const ClaimId id, api::id_from<ClaimId>(claim->second, "'claim'"));
-    return list.add_claim(id);
-  }
-  const auto after = query.find("after");
-  if (after != query.end() && after->second.starts_with(kAfterStay)) {
+Result<void> add_page(const v1::ListCases::In& in, CaseList& list) {
+  if (in.claim) return list.add_claim(*in.claim);
+  if (in.after && in.after->starts_with(kAfterStay)) {
     TRY(const EncounterId stay,
-        api::id_from<EncounterId>(after->second.substr(kAfterStay.size()), "'after'"));
+        api::id_from<EncounterId>(in.after->substr(kAfterStay.size()), "'after'"));
     return list.add_own_stays(stay);
   }
   std::optional<CaseKey> key;
-  if (after != query.end()) {
-    TRY(key, read_case_cursor(after->second));
+  if (in.after) {
+    TRY(key, read_case_cursor(*in.after));
   }
   TRY(list.add_claims(key));
   return list.add_own_stays(std::nullopt);
 }
 
-Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
-  TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 0));
-  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
+Result<v1::ListCases::Out> list_cases(const Staff& staff, const ApiCall& call,
+                                      const v1::ListCases::In& in) {
   TRY(call.node.index.wait());
-  CaseList list(staff, call, limit);
-  TRY(add_page(call, list));
-  TRY(const json out, list.answer(with_amounts == 1));
-  return out.dump();
+  CaseList list(staff, call, in.limit.value_or(UINT64_MAX));
+  TRY(add_page(in, list));
+  return list.answer(in.amounts);
 }
 
 Result<StaffNote> note_of(const ApiCall& call, std::string reason) {
@@ -341,33 +344,30 @@ Result<v1::CloseCase::Out> close_case(const Staff& staff, const ApiCall& call,
                               : "the claim has no such case; 'baolian claim cases' lists them");
 }
 
-Result<std::string> list_policies(const Staff& staff, const ApiCall& call) {
-  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", SIZE_MAX));
-  TRY(const PolicyId after, api::query_after<PolicyId>(call.http));
-  json out = json::array();
-  TRY(const auto held, staff.services.store.scan(kHeldPolicies, after, limit));
+Result<v1::ListManualReviews::Out> list_policies(const Staff& staff, const ApiCall&,
+                                                 const v1::ListManualReviews::In& in) {
+  const std::uint64_t limit = in.limit.value_or(SIZE_MAX);
+  TRY(const auto held,
+      staff.services.store.scan(kHeldPolicies, in.after.value_or(PolicyId()), limit));
+  v1::ListManualReviews::Out out;
   for (const auto& [policy, note] : held) {
     // A renewal gets its mark before the enrolment is sent.
     if (!contracts::find_policy(staff.services.state(), policy)) continue;
-    out.push_back({{"policy", policy.hex()},
-                   {"reason", note.reason},
-                   {"listed_by", note.by.hex()},
-                   {"since_ms", note.since.value}});
+    out.policies.push_back({policy, note.reason, note.by, note.since});
   }
-  const json next = held.size() == limit ? json(held.back().key.hex()) : json();
-  return json{{"policies", std::move(out)}, {"next", next}}.dump();
+  if (held.size() == limit) out.next = held.back().key;
+  return out;
 }
 
 /// Reads the policies of the request; all must belong to this insurer.
-Result<std::vector<PolicyId>> named_policies(const Staff& staff, const json& body) {
-  const auto found = body.find("policies");
-  if (found == body.end() || !found->is_array() || found->empty() || found->size() > kPoliciesMax) {
+Result<std::vector<PolicyId>> named_policies(const Staff& staff,
+                                             const std::vector<std::string>& named) {
+  if (named.empty() || named.size() > kPoliciesMax) {
     return api::bad_body("'policies' must be a list of 1 to 1,000 policy ids");
   }
   std::vector<PolicyId> out;
-  for (const json& one : *found) {
-    TRY(const PolicyId id,
-        api::id_from<PolicyId>(one.is_string() ? one.get<std::string>() : "", "a policy"));
+  for (const std::string& one : named) {
+    TRY(const PolicyId id, api::id_from<PolicyId>(one, "a policy"));
     const auto policy = contracts::find_policy(staff.services.state(), id);
     if (!policy || policy->insurer() != staff.services.self) {
       return fail(Errc::not_found, "this insurer has no policy " + id.hex() + "; nothing changed");
@@ -392,25 +392,25 @@ Result<void> mark_with_renewals(const Services& services, const PolicyId& id, co
   return ok();
 }
 
-Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
-  TRY(const std::vector<PolicyId> policies, named_policies(staff, call.body));
-  TRY(const bool ends, api::flag_or(call.body, "end", false));
+Result<v1::ChangeManualReviews::Out> change_policies(const Staff& staff, const ApiCall& call,
+                                                     const v1::ChangeManualReviews::In& in) {
+  TRY(const std::vector<PolicyId> policies, named_policies(staff, in.policies));
   for (const PolicyId& policy : policies) {
     TRY(api::log_action(staff.services, call.member, "policy manual-review",
-                        contracts::id_cast<Hash>(policy), ends ? "end" : ""));
+                        contracts::id_cast<Hash>(policy), in.end ? "end" : ""));
   }
   Changes changes;
-  if (ends) {
+  if (in.end) {
     for (const PolicyId& policy : policies) changes.erase(kHeldPolicies, policy);
   } else {
-    TRY(const std::string reason, api::text(call.body, "reason"));
-    TRY(const StaffNote note, note_of(call, reason));
+    if (!in.reason) return api::bad_body("'reason' must be a text");
+    TRY(const StaffNote note, note_of(call, *in.reason));
     for (const PolicyId& policy : policies) {
       TRY(mark_with_renewals(staff.services, policy, note, changes));
     }
   }
   staff.services.store.commit(std::move(changes));
-  return json{{"policies", policies.size()}, {"manual_review", !ends}}.dump();
+  return v1::ChangeManualReviews::Out{.policies = policies.size(), .manual_review = !in.end};
 }
 
 }  // namespace
@@ -419,40 +419,12 @@ std::vector<ApiRoute> case_routes(const Services& services, const CaseTasks& cas
                                   const PendingDecisions& pending) {
   const Staff staff{services, cases, pending};
   return {
-      {.method = "GET",
-       .path = "/v1/cases",
-       .summary = "The claims that wait for an adjuster.",
-       .roles = {Role::claims_adjuster, Role::compliance},
-       .retry = Retry::runs_again,
-       .parameters = {{"limit", Field::count}, {"after"}, {"amounts", Field::flag}, {"claim"}},
-       .records_access = true,
-       .answer = "cases:[Case={claim task case state?:ClaimState signed:bool work product_name "
-                 "product_name_en reporter_name filed_ms:int due_ms?:int policy stay kept_fen?:int "
-                 "taken_over_fen?:int paid_fen?:int by_terms_fen?:int overpayment_fen?:int "
-                 "unpaid_fen?:int recompute?:bool held_by? held_because?}] next:text|null "
-                 "payouts_checked:bool currency? access_height?:int",
-       .handler = std::bind_front(list_cases, staff)},
+      v1::route<v1::ListCases>(std::bind_front(list_cases, staff)),
       v1::route<v1::CloseCase>(std::bind_front(close_case, staff)),
       overpayments_route(cases),
       recompute_route(cases.parts().payouts),
-      {.method = "GET",
-       .path = "/v1/manual-reviews",
-       .summary = "The policies whose claims only adjusters decide.",
-       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
-       .retry = Retry::runs_again,
-       .parameters = {{"limit", Field::count}, {"after"}},
-       .in_upgrade_mode = true,
-       .answer = "policies:[{policy reason listed_by since_ms:int}] next:text|null",
-       .handler = std::bind_front(list_policies, staff)},
-      {.method = "POST",
-       .path = "/v1/manual-reviews",
-       /// Takes 1 to 1,000 policies, and either a `reason` or `"end": true`.
-       .summary = "Adds policies to the manual reviews, or removes them.",
-       .roles = {Role::claims_adjuster, Role::compliance},
-       .retry = Retry::kept_answer,
-       .members = {{"policies", Field::texts}, {"reason"}, {"end", Field::flag}},
-       .answer = "policies:int manual_review:bool",
-       .handler = std::bind_front(change_policies, staff)},
+      v1::route<v1::ListManualReviews>(std::bind_front(list_policies, staff)),
+      v1::route<v1::ChangeManualReviews>(std::bind_front(change_policies, staff)),
   };
 }
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <map>
-#include <nlohmann/json_fwd.hpp>
 
 #include "contracts/adjudication/bill.h"
 #include "node/claims/insurer/decisions/pending_decisions.h"
@@ -17,7 +16,7 @@ struct Proposal;
 Result<contracts::Ruling> read_ruling(const v1::RulingInput& in);
 
 // In review_routes.cpp.
-nlohmann::json bill_doubts_json(const std::vector<BillDoubt>& doubts);
+std::vector<v1::ShownDoubt> shown_doubts(const std::vector<BillDoubt>& doubts);
 Result<v1::ProposedDecision> proposal_answer(const ApiCall& call, const ClaimId& id,
                                              const Proposal& proposal, bool with_bill);
 /// The signed proposals for the decision that the claim waits for, by content hash. It omits a

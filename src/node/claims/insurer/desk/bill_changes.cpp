@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 #include <tuple>
 
@@ -14,37 +13,34 @@ namespace baolian::node::desk {
 namespace {
 
 using contracts::ClaimPayload;
-using nlohmann::json;
 
-json version_json(const ClaimPayload& bill) {
-  return {{"total_fen", contracts::billed_total(bill)},
-          {"public_fen", paid_by_public_funds(bill)},
-          {"admitted", contracts::civil_date_text(bill.admitted_day)},
-          {"discharged", contracts::civil_date_text(bill.discharged_day)}};
+v1::VersionSums version_sums(const ClaimPayload& bill) {
+  return {.total_fen = contracts::billed_total(bill),
+          .public_fen = paid_by_public_funds(bill),
+          .admitted = contracts::civil_date_text(bill.admitted_day),
+          .discharged = contracts::civil_date_text(bill.discharged_day)};
 }
 
-json invoice_changes(const ClaimPayload& before, const ClaimPayload& after) {
+std::vector<v1::InvoiceChange> invoice_changes(const ClaimPayload& before,
+                                               const ClaimPayload& after) {
   const auto in = [](const ClaimPayload& bill, const contracts::Invoice& wanted) {
     return std::ranges::find_if(bill.invoices, [&](const contracts::Invoice& one) {
       return one.code == wanted.code && one.number == wanted.number;
     });
   };
-  json out = json::array();
-  const auto add = [&](const contracts::Invoice& one, const char* change, json was, json is) {
-    out.push_back(
-        {{"number", one.number}, {"change", change}, {"before_fen", was}, {"after_fen", is}});
-  };
+  std::vector<v1::InvoiceChange> out;
   for (const contracts::Invoice& one : before.invoices) {
-    if (in(after, one) == after.invoices.end()) add(one, "removed", amount_or_null(one.total), {});
+    if (in(after, one) == after.invoices.end())
+      out.push_back({one.number, "removed", one.total, {}});
   }
   for (const contracts::Invoice& one : after.invoices) {
     const auto was = in(before, one);
     if (was == before.invoices.end()) {
-      add(one, "added", {}, amount_or_null(one.total));
+      out.push_back({one.number, "added", {}, one.total});
       continue;
     }
     const bool is_same = encode(*was) == encode(one) && was->other_funds == one.other_funds;
-    add(one, is_same ? "same" : "changed", amount_or_null(was->total), amount_or_null(one.total));
+    out.push_back({one.number, is_same ? "same" : "changed", was->total, one.total});
   }
   return out;
 }
@@ -55,10 +51,11 @@ struct ComparedItem {
   bool is_credit = false;
   const ComparedItem* partner = nullptr;  ///< the same item in the other version
 
-  json side() const {
-    json amount = amount_or_null(item->amount);
-    if (is_credit && item->amount) amount = static_cast<std::int64_t>(0 - *item->amount);
-    return {{"amount_fen", amount}, {"class", enum_name(item->catalogue_class)}};
+  v1::ItemOfVersion side() const {
+    v1::ItemOfVersion out{.class_ = std::string(enum_name(item->catalogue_class))};
+    if (const auto& amount = item->amount)
+      out.amount_fen = static_cast<std::int64_t>(is_credit ? 0 - *amount : *amount);
+    return out;
   }
 };
 
@@ -79,7 +76,8 @@ void pair_items(std::vector<ComparedItem>& before, std::vector<ComparedItem>& af
   const auto key_of = [&](const ComparedItem& one) {
     return std::tuple(one.item->code, one.item->name, one.is_credit,
                       by_invoice ? one.invoice : std::string(),
-                      by_amount ? one.side().dump() : std::string());
+                      by_amount ? one.item->amount : std::nullopt,
+                      by_amount ? one.item->catalogue_class : contracts::CatalogueClass::unknown);
   };
   std::multimap<decltype(key_of(before.front())), ComparedItem*> single;
   for (ComparedItem& one : before) {
@@ -96,20 +94,17 @@ void pair_items(std::vector<ComparedItem>& before, std::vector<ComparedItem>& af
   }
 }
 
-json item_changes(const ClaimPayload& earlier, const ClaimPayload& later) {
+std::vector<v1::ItemChange> item_changes(const ClaimPayload& earlier, const ClaimPayload& later) {
   std::vector<ComparedItem> before = compared_items(earlier);
   std::vector<ComparedItem> after = compared_items(later);
   for (const bool by_amount : {true, false}) {
     for (const bool by_invoice : {true, false}) pair_items(before, after, by_amount, by_invoice);
   }
-  json out = json::array();
-  const auto add = [&](const ComparedItem& one, const char* change, json was, json is) {
-    out.push_back({{"change", change},
-                   {"name", one.item->name},
-                   {"code", one.item->code},
-                   {"invoice", one.invoice},
-                   {"before", was},
-                   {"after", is}});
+  std::vector<v1::ItemChange> out;
+  using Side = std::optional<v1::ItemOfVersion>;
+  const auto add = [&](const ComparedItem& one, const char* change, const Side& was,
+                       const Side& is) {
+    out.push_back({change, one.item->name, one.item->code, one.invoice, was, is});
   };
   for (const ComparedItem& one : before) {
     if (one.partner == nullptr) add(one, "removed", one.side(), {});
@@ -125,22 +120,22 @@ json item_changes(const ClaimPayload& earlier, const ClaimPayload& later) {
 }
 
 void add_diagnoses(const char* change, const ClaimPayload& bill, const ClaimPayload& other,
-                   json& out) {
+                   std::vector<v1::DiagnosisChange>& out) {
   std::set<std::string> known;
   for (const contracts::Diagnosis& one : other.diagnoses) known.insert(one.code);
   for (const contracts::Diagnosis& one : bill.diagnoses) {
-    if (known.insert(one.code).second) out.push_back({{"change", change}, {"code", one.code}});
+    if (known.insert(one.code).second) out.push_back({change, one.code});
   }
 }
 
 }  // namespace
 
 v1::BillChanges bill_changes(const ClaimPayload& before, const ClaimPayload& after) {
-  json diagnoses = json::array();
+  std::vector<v1::DiagnosisChange> diagnoses;
   add_diagnoses("removed", before, after, diagnoses);
   add_diagnoses("added", after, before, diagnoses);
-  return {.before = version_json(before),
-          .after = version_json(after),
+  return {.before = version_sums(before),
+          .after = version_sums(after),
           .invoices = invoice_changes(before, after),
           .items = item_changes(before, after),
           .diagnoses = std::move(diagnoses)};

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "claims/diagnosis_choice.h"
 #include "contracts/adjudication/rules.h"
@@ -16,35 +15,32 @@
 namespace baolian::node::desk {
 namespace {
 
-using nlohmann::json;
-
 /// Adds what only bills of protocol version 3 state.
-void add_bill_details(const contracts::ClaimPayload& bill, json& out) {
+void add_bill_details(const contracts::ClaimPayload& bill, v1::CaseBill& out) {
   const contracts::BillDetails& details = bill.details;
-  out["kind"] = enum_name(details.kind);
-  out["interim"] = details.is_interim;
-  out["other_funds_fen"] = contracts::public_settlement(bill).other_funds;
+  out.kind = enum_name(details.kind);
+  out.interim = details.is_interim;
+  out.other_funds_fen = contracts::public_settlement(bill).other_funds;
   if (const auto& one = details.registration) {
-    out["registration"] = {{"number", one->number}, {"code", one->code}};
+    out.registration = v1::CaseRegistration{one->number, one->code};
   }
   if (const auto& one = details.prescription) {
-    out["prescription"] = {
-        {"hospital", one->hospital},
-        {"number", one->number},
-        {"day", one->day ? json(contracts::civil_date_text(*one->day)) : json()},
-        {"days_of_supply", one->days_of_supply ? json(*one->days_of_supply) : json()}};
+    out.prescription = v1::CasePrescription{
+        .hospital = one->hospital, .number = one->number, .days_of_supply = one->days_of_supply};
+    if (one->day) out.prescription->day = contracts::civil_date_text(*one->day);
   }
 }
 
 /// The parts add up to the bill.
-json shares_json(const contracts::DecisionInput& input, const contracts::Decision& decision) {
+std::vector<v1::BillShare> bill_shares(const contracts::DecisionInput& input,
+                                       const contracts::Decision& decision) {
   using contracts::ShortfallKind;
-  json out = json::array();
+  std::vector<v1::BillShare> out;
   std::uint64_t rest = decision.billed;
   const auto add = [&](std::string_view bearer, std::uint64_t amount) {
     amount = std::min(amount, rest);
     rest -= amount;
-    if (amount > 0) out.push_back({{"bearer", bearer}, {"amount_fen", amount}});
+    if (amount > 0) out.push_back({std::string(bearer), amount});
   };
   std::uint64_t balance = 0;
   for (const contracts::InvoiceBalance& one : input.invoices) balance += one.balance;
@@ -88,10 +84,6 @@ std::vector<std::string> diagnosis_names(const CaseFile& file) {
 
 }  // namespace
 
-json amount_or_null(const std::optional<std::uint64_t>& amount) {
-  return amount ? json(*amount) : json();
-}
-
 std::uint64_t paid_by_public_funds(const contracts::ClaimPayload& bill) {
   std::uint64_t out = 0;
   for (const contracts::Invoice& one : bill.invoices) {
@@ -102,104 +94,93 @@ std::uint64_t paid_by_public_funds(const contracts::ClaimPayload& bill) {
   return out;
 }
 
-json bill_json(const CaseFile& file) {
+v1::CaseBill bill_answer(const CaseFile& file) {
   const contracts::ClaimPayload& bill = file.payload;
   const contracts::DecisionInput input = file.input({}, {}, std::nullopt);
   const contracts::AssembledBill assembled = contracts::assemble(input);
   const std::vector<std::uint16_t> liabilities = liabilities_of_items(input);
-  json items = json::array();
+  v1::CaseBill out{
+      .person = bill.person.value,
+      .encounter = bill.encounter_number,
+      .admitted = contracts::civil_date_text(bill.admitted_day),
+      .discharged = contracts::civil_date_text(bill.discharged_day),
+      .department = bill.department,
+      .diagnosis_names = diagnosis_names(file),
+      .total_fen = contracts::billed_total(bill),
+      .has_payment_split = std::ranges::all_of(bill.invoices, contracts::has_payment_split),
+      .basic_insurance_fen = paid_by_public_funds(bill),
+      .bill_version = file.claim.payload.version};
   for (const contracts::BillItem& one : assembled.items) {
-    items.push_back({{"name", one.item->name},
-                     {"code", one.item->code},
-                     {"invoice", one.item->invoice},
-                     {"class", enum_name(one.catalogue_class)},
-                     {"amount_fen", amount_or_null(one.item->amount)},
-                     {"returned", one.is_credit},
-                     {"liability", liabilities[items.size()]}});
+    out.items.push_back({.name = one.item->name,
+                         .code = one.item->code,
+                         .invoice = one.item->invoice,
+                         .class_ = std::string(enum_name(one.catalogue_class)),
+                         .amount_fen = one.item->amount,
+                         .returned = one.is_credit,
+                         .liability = liabilities[out.items.size()]});
   }
-  json invoices = json::array();
-  for (const contracts::Invoice& one : bill.invoices) {
-    invoices.push_back({{"number", one.number}, {"total_fen", amount_or_null(one.total)}});
-  }
-  json diagnoses = json::array();
-  for (const contracts::Diagnosis& one : bill.diagnoses) diagnoses.push_back(one.code);
-  json out = {
-      {"person", bill.person.value},
-      {"encounter", bill.encounter_number},
-      {"admitted", contracts::civil_date_text(bill.admitted_day)},
-      {"discharged", contracts::civil_date_text(bill.discharged_day)},
-      {"department", bill.department},
-      {"diagnoses", diagnoses},
-      {"diagnosis_names", diagnosis_names(file)},
-      {"invoices", invoices},
-      {"items", items},
-      {"total_fen", contracts::billed_total(bill)},
-      {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
-      {"basic_insurance_fen", paid_by_public_funds(bill)},
-      {"bill_version", file.claim.payload.version}};
+  for (const contracts::Invoice& one : bill.invoices)
+    out.invoices.push_back({one.number, one.total});
+  for (const contracts::Diagnosis& one : bill.diagnoses) out.diagnoses.push_back(one.code);
   add_bill_details(bill, out);
   return out;
 }
 
-json terms_json(const contracts::Product& product) {
-  json liabilities = json::array();
+v1::CaseTerms terms_answer(const contracts::Product& product) {
+  v1::CaseTerms out{.name_zh = product.name.zh, .name_en = product.name.en};
   for (const contracts::Liability& one : product.liabilities) {
     const contracts::DeductibleGroup* group = product.find_group(one.group);
-    liabilities.push_back(
-        {{"liability", one.id},
-         {"name_zh", one.name.zh},
-         {"name_en", one.name.en},
-         {"is_benefit", one.terms.benefit.has_value()},
-         {"deductible_fen", group != nullptr ? contracts::nothing_below(*group) : 0}});
-  }
-  return {{"name_zh", product.name.zh}, {"name_en", product.name.en}, {"liabilities", liabilities}};
-}
-
-json ruling_json(const contracts::Ruling& ruling) {
-  json out = {{"verdict", enum_name(ruling.verdict)},
-              {"reason", ruling.reason},
-              {"item_classes", json::array()},
-              {"refused_items", json::array()},
-              {"expenses", json::array()}};
-  if (ruling.is_pre_existing) out["pre_existing"] = *ruling.is_pre_existing;
-  for (const auto& one : ruling.entries.item_classes) {
-    out["item_classes"].push_back({{"item", one.item}, {"class", enum_name(one.catalogue_class)}});
-  }
-  for (const auto& one : ruling.entries.refused_items) {
-    out["refused_items"].push_back({{"item", one.item}, {"reason", one.reason}});
-  }
-  for (const auto& one : ruling.entries.expenses) {
-    out["expenses"].push_back({{"liability", one.liability}, {"amount_fen", one.amount}});
+    out.liabilities.push_back(
+        {.liability = one.id,
+         .name_zh = one.name.zh,
+         .name_en = one.name.en,
+         .is_benefit = one.terms.benefit.has_value(),
+         .deductible_fen = group != nullptr ? contracts::nothing_below(*group) : 0});
   }
   return out;
 }
 
-json lines_json(const contracts::Decision& decision) {
+v1::ShownRuling ruling_answer(const contracts::Ruling& ruling) {
+  v1::ShownRuling out{
+      .verdict = ruling.verdict, .reason = ruling.reason, .pre_existing = ruling.is_pre_existing};
+  for (const auto& one : ruling.entries.item_classes) {
+    out.item_classes.push_back({one.item, std::string(enum_name(one.catalogue_class))});
+  }
+  for (const auto& one : ruling.entries.refused_items) {
+    out.refused_items.push_back({one.item, one.reason});
+  }
+  for (const auto& one : ruling.entries.expenses)
+    out.expenses.push_back({one.liability, one.amount});
+  return out;
+}
+
+std::vector<v1::LiabilityPayout> liability_payouts(const contracts::Decision& decision) {
   std::map<std::uint16_t, std::pair<std::uint64_t, std::uint64_t>> sums;
   for (const contracts::DecisionLine& line : decision.lines) {
     sums[line.liability].first += line.expense_after - line.expense_before;
     sums[line.liability].second += line.paid;
   }
-  json out = json::array();
+  std::vector<v1::LiabilityPayout> out;
   for (const auto& [liability, sum] : sums) {
     if (sum.first == 0 && sum.second == 0) continue;
-    out.push_back({{"liability", liability}, {"expense_fen", sum.first}, {"paid_fen", sum.second}});
+    out.push_back({.liability = liability, .expense_fen = sum.first, .paid_fen = sum.second});
   }
   return out;
 }
 
-json payout_json(const CaseFile& file, const contracts::DecisionInput& input,
-                 const contracts::Decision& decision, std::uint32_t bill_version,
-                 contracts::PayeeKind payee) {
-  const bool pays =
-      decision.outcome == contracts::Outcome::payable && bill_version == file.claim.payload.version;
-  json out = payout_change_json(decision, bill_version, payee);
-  out.update({{"outcome", enum_name(decision.outcome)},
-              {"ruling", input.ruling ? ruling_json(*claims::with_named_diagnoses(input)) : json()},
-              {"paid_before_fen", decision.before.total_paid},
-              {"lines", lines_json(decision)},
-              {"shares", pays ? shares_json(input, decision) : json::array()},
-              {"item_liabilities", pays ? json(liabilities_of_items(input)) : json::array()}});
+v1::CasePayout case_payout(const CaseFile& file, const contracts::DecisionInput& input,
+                           const contracts::Decision& decision, std::uint32_t bill_version,
+                           contracts::PayeeKind payee) {
+  v1::CasePayout out{.outcome = std::string(enum_name(decision.outcome)),
+                     .amounts = {payout_answer(decision, payee), bill_version},
+                     .paid_before_fen = decision.before.total_paid,
+                     .lines = liability_payouts(decision)};
+  if (input.ruling) out.ruling = ruling_answer(*claims::with_named_diagnoses(input));
+  if (decision.outcome == contracts::Outcome::payable &&
+      bill_version == file.claim.payload.version) {
+    out.shares = bill_shares(input, decision);
+    out.item_liabilities = liabilities_of_items(input);
+  }
   return out;
 }
 

@@ -79,15 +79,14 @@ struct DecisionFacts {
 v1::ExplainedDecision explained_decision(const DecisionFacts& facts, bool shows_facts) {
   v1::ExplainedDecision out{.number = facts.posted.content.number,
                             .outcome = std::string(enum_name(facts.posted.content.outcome)),
-                            .decided_ms = facts.posted.at,
-                            .adjusters = facts.posted.adjusters};
+                            .deciders = deciders_of(facts.posted)};
   if (!shows_facts) return out;
   if (facts.decision) {
     out.amounts = amounts_answer(*facts.decision, facts.posted.content);
     out.explanation_zh = facts.kept->explanation_zh;
     out.explanation_en = facts.kept->explanation_en;
   }
-  if (facts.payment) out.payment = payment_json(*facts.payment, /*with_amount=*/true);
+  if (facts.payment) out.payment = payment_answer(*facts.payment, /*with_amount=*/true);
   return out;
 }
 

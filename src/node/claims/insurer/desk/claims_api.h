@@ -28,29 +28,16 @@ RECORD(TimelineEntry,
     (std::string, event, "what came of it"),
     (std::string, institution_name, "of its sender"));
 
-struct LoweredPayout {
-  ClaimId claim = {};
-  std::uint64_t decision = 0;
-  std::string currency = "CNY";
-  std::uint64_t payable_fen = 0;
-  std::int64_t difference_fen = 0;
-  std::uint64_t kept_fen = 0;
-  std::uint64_t benefit_fen = 0;
-  std::uint64_t bill_version = 0;
-  std::string payee = {};
-
-  FIELDS(LoweredPayout){
-      FIELD(claim, "its id"),
-      FIELD(decision, "number of the new decision"),
-      FIELD(currency, kAnyLength, "ISO 4217"),
-      FIELD(payable_fen, "the payout that stands now"),
-      FIELD(difference_fen, "to the payout before"),
-      FIELD(kept_fen, "the part that is no longer due"),
-      FIELD(benefit_fen, "the part that is a fixed benefit"),
-      FIELD(bill_version, "on which it was decided"),
-      SHAPED_FIELD(payee, "'person'|'hospital'", "who gets the payout"),
-  };
-};
+RECORD(LoweredPayout,
+    (ClaimId, claim, "its id"),
+    (std::uint64_t, decision, "number of the new decision"),
+    (std::string, currency, "ISO 4217"),
+    (std::uint64_t, payable_fen, "the payout that stands now"),
+    (std::int64_t, difference_fen, "to the payout before"),
+    (std::uint64_t, kept_fen, "the part that is no longer due"),
+    (std::uint64_t, benefit_fen, "the part that is a fixed benefit"),
+    (std::uint64_t, bill_version, "on which it was decided"),
+    (OneOf<"person|hospital">, payee, "who gets the payout"));
 
 struct ListClaims {
   static constexpr Route kRoute{
@@ -221,29 +208,14 @@ struct SupplementClaim {
       (Omitted<RecordId>, record, "id of the paper"));
 };
 
-RECORD(PayoutCheck,
-    (std::string, what, "was checked"),
-    (bool, holds, "its result"));
-
-struct RecomputedDecision {
-  std::uint64_t number = 0;
-  Payout payout = {};
-  std::uint64_t bill_version = 0;
-  std::uint64_t recomputed_fen = 0;
-  std::vector<PayoutCheck> checks = {};
-  std::string explanation_zh = {};
-  std::string explanation_en = {};
-
-  FIELDS(RecomputedDecision){
-      FIELD(number, "of the decision"),
-      INLINE_FIELDS(payout),
-      FIELD(bill_version, "on which it was decided"),
-      FIELD(recomputed_fen, "what the engine computes now"),
-      SHAPED_FIELD(checks, "[Check]", "of the decision"),
-      FIELD(explanation_zh, kAnyLength, "in Chinese"),
-      FIELD(explanation_en, kAnyLength, "in English"),
-  };
-};
+RECORD(RecomputedDecision,
+    (std::uint64_t, number, "of the decision"),
+    (Inline<Payout>, payout, ""),
+    (std::uint64_t, bill_version, "on which it was decided"),
+    (std::uint64_t, recomputed_fen, "what the engine computes now"),
+    (std::vector<NamedCheck>, checks, "of the decision"),
+    (std::string, explanation_zh, "in Chinese"),
+    (std::string, explanation_en, "in English"));
 
 struct RecomputePayout {
   static constexpr Route kRoute{
@@ -501,6 +473,27 @@ struct ProposeDecision {
     };
   };
   using Out = ProposedDecision;
+};
+
+struct ListSignedProposals {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/proposals",
+      .summary = "The decisions that wait for a second signature.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::runs_again,
+  };
+  RECORD(In,
+      (std::optional<std::uint64_t>, limit, "rows that end a page, at most 1000",
+       .is_positive = true),
+      (std::optional<ClaimId>, after, "`next` of the page before"));
+  RECORD(Row,
+      (Inline<DecisionSignatures>, signatures, ""),
+      (ClaimId, claim, "its id"),
+      (TimeMs, due_ms, "the end of its review"));
+  RECORD(Out,
+      (std::vector<Row>, proposals, "of this page"),
+      (std::optional<ClaimId>, next, "`after` of the next page; null at the end"));
 };
 
 struct ShowSignedProposal {

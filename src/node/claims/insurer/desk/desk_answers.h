@@ -1,6 +1,7 @@
 /// The long answers of the routes in claims_api.h.
 #pragma once
 
+#include "contracts/adjudication/bill.h"
 #include "node/claims/insurer/payments/claim_answers.h"
 #include "node/runtime/api/write_receipt.h"
 
@@ -18,27 +19,14 @@ RECORD(ClaimFlag,
     (std::string, text_zh, "what the rule found, in Chinese"),
     (std::string, text_en, "in English"));
 
-struct ExplainedDecision {
-  std::uint64_t number = 0;
-  std::string outcome = {};
-  TimeMs decided_ms = {};
-  std::vector<MemberId> adjusters = {};
-  std::optional<ShownAmounts> amounts = {};
-  std::optional<std::string> explanation_zh = {};
-  std::optional<std::string> explanation_en = {};
-  nlohmann::json payment = nullptr;
-
-  FIELDS(ExplainedDecision){
-      FIELD(number, "of the decision"),
-      FIELD(outcome, kAnyLength, "such as payable"),
-      FIELD(decided_ms, "when it was posted"),
-      FIELD(adjusters, kAnyLength, "who signed it; empty: the program decided"),
-      INLINE_FIELDS(amounts),
-      OMITTED_FIELD(explanation_zh, "in Chinese"),
-      OMITTED_FIELD(explanation_en, "in English"),
-      OMITTED_JSON(payment, "Payment", "its bank order"),
-  };
-};
+RECORD(ExplainedDecision,
+    (std::uint64_t, number, "of the decision"),
+    (std::string, outcome, "such as payable"),
+    (Inline<Deciders>, deciders, ""),
+    (Inline<std::optional<ShownAmounts>>, amounts, ""),
+    (Omitted<std::string>, explanation_zh, "in Chinese"),
+    (Omitted<std::string>, explanation_en, "in English"),
+    (Omitted<NamedPayment>, payment, "its bank order"));
 
 RECORD(ExplainedClaim,
     (ClaimId, claim, "its id"),
@@ -52,29 +40,41 @@ RECORD(ExplainedClaim,
     (std::vector<ExplainedDecision>, decisions, "the oldest first"),
     (std::vector<ClaimFlag>, flags, "of risk control; only for adjusters and compliance officers"));
 
-struct BillChanges {
-  nlohmann::json before = nullptr;
-  nlohmann::json after = nullptr;
-  nlohmann::json invoices = nullptr;
-  nlohmann::json items = nullptr;
-  nlohmann::json diagnoses = nullptr;
+RECORD(VersionSums,
+    (std::uint64_t, total_fen, "of the bill"),
+    (std::uint64_t, public_fen, "what public funds paid"),
+    (std::string, admitted, "the first day"),
+    (std::string, discharged, "the last day"));
+using NamedVersionSums = Named<"BillSums", VersionSums>;
 
-  FIELDS(BillChanges){
-      SHAPED_FIELD(before, "BillSums={total_fen:int public_fen:int admitted discharged}",
-                   "sums and days of the earlier version"),
-      SHAPED_FIELD(after, "BillSums", "the same of the later one"),
-      SHAPED_FIELD(invoices,
-                   "[{number change:'added'|'removed'|'changed'|'same' before_fen:int|null "
-                   "after_fen:int|null}]",
-                   "of both versions"),
-      SHAPED_FIELD(
-          items,
-          "[{change:'added'|'removed'|'changed' name code invoice before:{amount_fen:int|null "
-          "class}|null after:{amount_fen:int|null class}|null}]",
-          "that differ"),
-      SHAPED_FIELD(diagnoses, "[{change:'added'|'removed' code}]", "that differ"),
-  };
-};
+RECORD(InvoiceChange,
+    (std::string, number, "of the invoice"),
+    (OneOf<"added|removed|changed|same">, change, "in the later version"),
+    (std::optional<std::uint64_t>, before_fen, "its total in the earlier version"),
+    (std::optional<std::uint64_t>, after_fen, "its total in the later one"));
+
+RECORD(ItemOfVersion,
+    (std::optional<std::int64_t>, amount_fen, "negative for a returned item"),
+    (std::string, class_, "A, B, C or unknown"));
+
+RECORD(ItemChange,
+    (OneOf<"added|removed|changed">, change, "in the later version"),
+    (std::string, name, "of the item"),
+    (std::string, code, "of the item"),
+    (std::string, invoice, "its number"),
+    (std::optional<ItemOfVersion>, before, "in the earlier version"),
+    (std::optional<ItemOfVersion>, after, "in the later one"));
+
+RECORD(DiagnosisChange,
+    (OneOf<"added|removed">, change, "in the later version"),
+    (std::string, code, "of the diagnosis"));
+
+RECORD(BillChanges,
+    (NamedVersionSums, before, "sums and days of the earlier version"),
+    (NamedVersionSums, after, "the same of the later one"),
+    (std::vector<InvoiceChange>, invoices, "of both versions"),
+    (std::vector<ItemChange>, items, "that differ"),
+    (std::vector<DiagnosisChange>, diagnoses, "that differ"));
 
 RECORD(ComparedVersions,
     (ClaimId, claim, "its id"),
@@ -92,136 +92,230 @@ RECORD(OpenedPayout,
     (std::uint64_t, amount_fen, "of the line"),
     (std::string, blinding, "of its commitment"));
 
-struct ProposedDecision {
-  ClaimId claim = {};
-  std::string outcome = {};
-  ShownAmounts amounts = {};
-  Height access_height = {};
-  std::string content = {};
-  Hash content_hash = {};
-  std::uint64_t kind = 0;
-  std::optional<std::string> content_alone = {};
-  TimeMs due_ms = {};
-  std::uint64_t persons_needed = 0;
-  std::string explanation_zh = {};
-  std::string explanation_en = {};
-  std::optional<std::string> policy_note = {};
-  std::optional<std::string> bill_base64 = {};
-  std::optional<std::vector<RecordId>> papers = {};
-  std::vector<OpenedPayout> payouts = {};
-  std::string kept_blinding = {};
-  std::string benefit_blinding = {};
-  nlohmann::json doubts = nullptr;
-  std::vector<ClaimFlag> flags = {};
+RECORD(ShownDoubt,
+    (std::string, code, "its name"),
+    (std::string, text_zh, "in Chinese"),
+    (std::string, text_en, "in English"));
+using NamedDoubt = Named<"Doubt", ShownDoubt>;
 
-  FIELDS(ProposedDecision){
-      FIELD(claim, "its id"),
-      FIELD(outcome, kAnyLength, "such as payable"),
-      INLINE_FIELDS(amounts),
-      FIELD(access_height, "the block that records the access"),
-      FIELD(content, kAnyLength, "the operation to sign; hexadecimal"),
-      FIELD(content_hash, "names the proposal"),
-      FIELD(kind, "of the operation"),
-      OMITTED_FIELD(content_alone, "the operation if nobody countersigns; to be signed too"),
-      FIELD(due_ms, "the end of the review"),
-      FIELD(persons_needed, "how many adjusters must sign"),
-      FIELD(explanation_zh, kAnyLength, "in Chinese"),
-      FIELD(explanation_en, kAnyLength, "in English"),
-      OMITTED_FIELD(policy_note, "why persons decide the claims of this policy"),
-      OMITTED_FIELD(bill_base64, "with `with_bill`: the bill"),
-      OMITTED_FIELD(papers, "with `with_bill`: the ids of its papers"),
-      FIELD(payouts, kAnyLength, "open the lines of `content`"),
-      FIELD(kept_blinding, kAnyLength, "opens the kept part"),
-      FIELD(benefit_blinding, kAnyLength, "opens the fixed benefits"),
-      SHAPED_FIELD(doubts, "[Doubt]", "of the node, about this ruling"),
-      FIELD(flags, kAnyLength, "of risk control, open ones first"),
-  };
-};
+RECORD(ProposedDecision,
+    (ClaimId, claim, "its id"),
+    (std::string, outcome, "such as payable"),
+    (Inline<ShownAmounts>, amounts, ""),
+    (Height, access_height, "the block that records the access"),
+    (std::string, content, "the operation to sign; hexadecimal"),
+    (Hash, content_hash, "names the proposal"),
+    (std::uint64_t, kind, "of the operation"),
+    (Omitted<std::string>, content_alone,
+     "the operation if nobody countersigns; to be signed too"),
+    (TimeMs, due_ms, "the end of the review"),
+    (std::uint64_t, persons_needed, "how many adjusters must sign"),
+    (std::string, explanation_zh, "in Chinese"),
+    (std::string, explanation_en, "in English"),
+    (Omitted<std::string>, policy_note, "why persons decide the claims of this policy"),
+    (Omitted<std::string>, bill_base64, "with `with_bill`: the bill"),
+    (Omitted<std::vector<RecordId>>, papers, "with `with_bill`: the ids of its papers"),
+    (std::vector<OpenedPayout>, payouts, "open the lines of `content`"),
+    (std::string, kept_blinding, "opens the kept part"),
+    (std::string, benefit_blinding, "opens the fixed benefits"),
+    (std::vector<NamedDoubt>, doubts, "of the node, about this ruling"),
+    (std::vector<ClaimFlag>, flags, "of risk control, open ones first"));
 
 RECORD(CaseObstacle,
     (std::string, code, "as in an error"),
     (std::string, message, "as in an error"));
 
-struct ClaimOptions {
-  ClaimId claim = {};
-  contracts::ClaimPhase state = {};
-  std::optional<std::string> unpaid = {};
-  Height access_height = {};
-  bool review_requested = false;
-  nlohmann::json product = nullptr;
-  std::optional<std::uint64_t> person_above_fen = {};
-  nlohmann::json bill = nullptr;
-  nlohmann::json doubts = nullptr;
-  nlohmann::json similar_bills = nullptr;
-  nlohmann::json verdicts = nullptr;
-  nlohmann::json questions = nullptr;
-  nlohmann::json ambiguous_diagnoses = nullptr;
-  nlohmann::json selected = nullptr;
-  nlohmann::json decisions = nullptr;
-  nlohmann::json proposals = nullptr;
-  std::optional<CaseObstacle> obstacle = {};
-  std::vector<RecordId> papers = {};
-  std::optional<bool> pre_existing = {};
-  std::optional<std::string> policy_note = {};
-  nlohmann::json correction = nullptr;
-  std::vector<ClaimFlag> flags = {};
-  std::string patient_name = {};
+RECORD(CaseLiability,
+    (std::uint64_t, liability, "its number"),
+    (std::string, name_zh, "in Chinese"),
+    (std::string, name_en, "in English"),
+    (bool, is_benefit, "it pays a fixed benefit"),
+    (std::uint64_t, deductible_fen, "nothing is paid below it"));
 
-  FIELDS(ClaimOptions){
-      FIELD(claim, "its id"),
-      FIELD(patient_name, kAnyLength, "on this version of the bill; empty if not known"),
-      SHAPED_FIELD(state, "ClaimState", "where it stands"),
-      OMITTED_FIELD(unpaid, "as in a Claim"),
-      FIELD(access_height, "the block that records the access"),
-      FIELD(review_requested, "the person asked for a review"),
-      SHAPED_FIELD(product,
-                   "{name_zh name_en liabilities:[{liability:int name_zh name_en is_benefit:bool "
-                   "deductible_fen:int}]}",
-                   "its terms for this policy"),
-      FIELD(person_above_fen, "persons decide above this payout; null: no limit"),
-      SHAPED_FIELD(bill,
-                   "Bill={person encounter admitted discharged department diagnoses:[text] "
-                   "diagnosis_names:[text] invoices:[{number total_fen:int|null}] items:[{name "
-                   "code invoice:int class amount_fen:int|null returned:bool liability:int}] "
-                   "total_fen:int has_payment_split:bool basic_insurance_fen:int "
-                   "other_funds_fen:int bill_version:int kind interim:bool registration?:{number "
-                   "code} prescription?:{hospital number day:text|null days_of_supply:int|null}}",
-                   "the newest version"),
-      SHAPED_FIELD(doubts, "[Doubt]", "what an adjuster should check"),
-      SHAPED_FIELD(similar_bills,
-                   "[{claim? state?:ClaimState reporter_name? common_days?:int "
-                   "signs?:['overlap'|'invoice_number'|'items_and_time'|'items_and_number'] "
-                   "bill?:Bill obstacle?:{code message}}]",
-                   "of other claims, which may be for the same treatment"),
-      SHAPED_FIELD(verdicts, "[Verdict='accept'|'decline'|'ask_paper']",
-                   "that the caller can give now"),
-      SHAPED_FIELD(questions,
-                   "[{what items:[int] liability:int choices:[{choice payable_fen:int "
-                   "...PayoutChange lines:[PayoutLine={liability:int expense_fen:int "
-                   "paid_fen:int}] ruling:Ruling={verdict:Verdict reason item_classes:[{item:int "
-                   "class}] refused_items:[{item:int reason}] expenses:[{liability:int "
-                   "amount_fen:int}] pre_existing?:bool diagnoses?:[text]}}]}]",
-                   "that are open, with the payout of each answer"),
-      OMITTED_JSON(
-          ambiguous_diagnoses,
-          "[{code candidates:[{choice code name excluded:bool has_questions:bool obstacle? "
-          "payout?:{payable_fen:int ...PayoutChange lines:[PayoutLine] ruling:Ruling}}]}]",
-          "with the payout of each candidate"),
-      OMITTED_JSON(selected, "Preview={...Payout letter_zh letter_en persons_needed:int}",
-                   "what follows from the request, if no question is open"),
-      SHAPED_FIELD(
-          decisions,
-          "[{...Payout ...Deciders number:int payment?:Payment explanation_zh explanation_en}]",
-          "that were made before"),
-      SHAPED_FIELD(proposals, "[{...Preview ...Signatures}]", "that an adjuster has signed"),
-      OMITTED_FIELD(obstacle, "why a claim in review has no verdicts"),
-      FIELD(papers, kAnyLength, "that an adjuster must read"),
-      OMITTED_FIELD(pre_existing, "whether the disease is pre-existing, if that is known"),
-      OMITTED_FIELD(policy_note, "why persons decide the claims of this policy"),
-      OMITTED_JSON(correction, "'open'|'letters_held'|'same_person'",
-                   "the case of a bill that was corrected too late"),
-      FIELD(flags, kAnyLength, "of risk control, open ones first"),
-  };
-};
+RECORD(CaseTerms,
+    (std::string, name_zh, "in Chinese"),
+    (std::string, name_en, "in English"),
+    (std::vector<CaseLiability>, liabilities, "of the product"));
+
+RECORD(CaseInvoice,
+    (std::string, number, "of the invoice"),
+    (std::optional<std::uint64_t>, total_fen, "null if the bill does not state it"));
+
+RECORD(CaseItem,
+    (std::string, name, "on the bill"),
+    (std::string, code, "on the bill"),
+    (std::uint64_t, invoice, "its place among the invoices, from 0"),
+    (std::string, class_, "A, B, C or unknown"),
+    (std::optional<std::uint64_t>, amount_fen, "null if the bill does not state it"),
+    (bool, returned, "the amount is a credit"),
+    (std::uint64_t, liability, "under which it falls; 0: none"));
+
+RECORD(CaseRegistration,
+    (std::string, number, "of the registration"),
+    (std::string, code, "of the disease"));
+
+RECORD(CasePrescription,
+    (std::string, hospital, "that wrote it"),
+    (std::string, number, "of the prescription"),
+    (std::optional<std::string>, day, "on which it was written"),
+    (std::optional<std::uint64_t>, days_of_supply, "how long the drugs last"));
+
+RECORD(CaseBill,
+    (std::string, person, "the patient's number"),
+    (std::string, encounter, "the hospital's number of the stay"),
+    (std::string, admitted, "the first day"),
+    (std::string, discharged, "the last day"),
+    (std::string, department, "of the hospital"),
+    (std::vector<std::string>, diagnoses, "their codes"),
+    (std::vector<std::string>, diagnosis_names, "in the same order; empty if not known"),
+    (std::vector<CaseInvoice>, invoices, "of the bill"),
+    (std::vector<CaseItem>, items, "with those of supplements"),
+    (std::uint64_t, total_fen, "of the bill"),
+    (bool, has_payment_split, "each invoice says who paid what"),
+    (std::uint64_t, basic_insurance_fen, "what all public funds paid"),
+    (std::uint64_t, other_funds_fen, "the part of that from other funds"),
+    (std::uint64_t, bill_version, "from 1"),
+    (std::string, kind, "of the report"),
+    (bool, interim, "the stay goes on"),
+    (Omitted<CaseRegistration>, registration, "for a special disease"),
+    (Omitted<CasePrescription>, prescription, "on which the bill rests"));
+using NamedBill = Named<"Bill", CaseBill>;
+
+using CopySignName = OneOf<"overlap|invoice_number|items_and_time|items_and_number">;
+
+RECORD(SimilarClaim,
+    (Omitted<ClaimId>, claim, "its id, if this insurer knows it"),
+    (Omitted<ClaimState>, state, "where it stands"),
+    (Omitted<std::string>, reporter_name, "its hospital"),
+    (Omitted<std::uint64_t>, common_days, "of both stays"),
+    (Omitted<std::vector<CopySignName>>, signs, "what the bills share"),
+    (Omitted<NamedBill>, bill, "only in the first rows"),
+    (Omitted<CaseObstacle>, obstacle, "why its bill cannot be opened"));
+
+RECORD(RuledClass,
+    (std::uint64_t, item, "its place in the bill, from 0"),
+    (std::string, class_, "A, B or C"));
+
+RECORD(RuledRefusal,
+    (std::uint64_t, item, "its place in the bill, from 0"),
+    (std::string, reason, "for the person"));
+
+RECORD(RuledExpense,
+    (std::uint64_t, liability, "its number"),
+    (std::uint64_t, amount_fen, "the expense under it"));
+
+using NamedVerdict = Named<"Verdict", contracts::ReviewDecision>;
+
+RECORD(ShownRuling,
+    (NamedVerdict, verdict, "of the adjuster"),
+    (std::string, reason, "for the person"),
+    (std::vector<RuledClass>, item_classes, "that the adjuster gives"),
+    (std::vector<RuledRefusal>, refused_items, "that are not paid"),
+    (std::vector<RuledExpense>, expenses, "that the adjuster states"),
+    (Omitted<bool>, pre_existing, "whether the disease is pre-existing"),
+    (Omitted<std::vector<std::string>>, diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"));
+using NamedRuling = Named<"Ruling", ShownRuling>;
+
+RECORD(LiabilityPayout,
+    (std::uint64_t, liability, "its number"),
+    (std::uint64_t, expense_fen, "under it"),
+    (std::uint64_t, paid_fen, "for that expense"));
+using NamedPayoutLine = Named<"PayoutLine", LiabilityPayout>;
+
+RECORD(RuledPayout,
+    (Inline<VersionPayout>, amounts, ""),
+    (std::vector<NamedPayoutLine>, lines, "by liability"),
+    (NamedRuling, ruling, "the body for a proposal"));
+
+RECORD(PayoutOfChoice,
+    (std::string, choice, "for `answers`"),
+    (Inline<RuledPayout>, payout, ""));
+
+RECORD(CaseQuestion,
+    (std::string, what, "bill, item_class, liability or history"),
+    (std::vector<std::uint16_t>, items, "that it is about, by their places in the bill"),
+    (std::uint64_t, liability, "that it is about; 0: none"),
+    (std::vector<PayoutOfChoice>, choices, "that the rules allow"));
+
+RECORD(DiagnosisCandidate,
+    (std::string, choice, "for `diagnoses`"),
+    (std::string, code, "of the candidate"),
+    (std::string, name, "of the candidate"),
+    (bool, excluded, "the terms exclude it"),
+    (bool, has_questions, "questions stay open with it"),
+    (Omitted<std::string>, obstacle, "why it has no payout"),
+    (Omitted<RuledPayout>, payout, "if it is chosen"));
+
+RECORD(DiagnosisToChoose,
+    (std::string, code, "on the bill"),
+    (std::vector<DiagnosisCandidate>, candidates, "that it may mean"));
+
+RECORD(BillShare,
+    (std::string, bearer, "such as insurer, basic_insurance or deductible"),
+    (std::uint64_t, amount_fen, "of the bill"));
+
+RECORD(CasePayout,
+    (std::string, outcome, "such as payable"),
+    (std::optional<NamedRuling>, ruling, "null: the program decided"),
+    (Inline<VersionPayout>, amounts, ""),
+    (std::uint64_t, paid_before_fen, "in the policy year"),
+    (std::vector<NamedPayoutLine>, lines, "by liability"),
+    (std::vector<BillShare>, shares, "who bears the bill; only if payable on its newest version"),
+    (std::vector<std::uint16_t>, item_liabilities, "one for each item; likewise"));
+
+RECORD(DecisionPreview,
+    (Inline<CasePayout>, payout, ""),
+    (std::string, letter_zh, "that the person would get, in Chinese"),
+    (std::string, letter_en, "in English"),
+    (std::uint64_t, persons_needed, "how many adjusters must sign"));
+using NamedDecisionPreview = Named<"Preview", DecisionPreview>;
+
+RECORD(EarlierDecision,
+    (Inline<CasePayout>, payout, ""),
+    (Inline<Deciders>, deciders, ""),
+    (std::uint64_t, number, "of the decision"),
+    (std::string, explanation_zh, "in Chinese"),
+    (std::string, explanation_en, "in English"),
+    (Omitted<NamedPayment>, payment, "its bank order"));
+
+RECORD(DecisionSignatures,
+    (Hash, content_hash, "names the proposal"),
+    (std::vector<MemberId>, signed_by, "the adjusters"),
+    (std::vector<std::string>, signer_names, "in the same order; empty if not known"),
+    (std::optional<TimeMs>, signed_ms, "of the first signature; null if not known"));
+
+RECORD(SignedPreview,
+    (Inline<DecisionPreview>, preview, ""),
+    (Inline<DecisionSignatures>, signatures, ""));
+
+RECORD(ClaimOptions,
+    (ClaimId, claim, "its id"),
+    (ClaimState, state, "where it stands"),
+    (Omitted<std::string>, unpaid, "as in a Claim"),
+    (Height, access_height, "the block that records the access"),
+    (bool, review_requested, "the person asked for a review"),
+    (CaseTerms, product, "its terms for this policy"),
+    (std::optional<std::uint64_t>, person_above_fen,
+     "persons decide above this payout; null: no limit"),
+    (NamedBill, bill, "the newest version"),
+    (std::vector<NamedDoubt>, doubts, "what an adjuster should check"),
+    (std::vector<SimilarClaim>, similar_bills,
+     "of other claims, which may be for the same treatment"),
+    (std::vector<NamedVerdict>, verdicts, "that the caller can give now"),
+    (std::vector<CaseQuestion>, questions, "that are open, with the payout of each answer"),
+    (Omitted<std::vector<DiagnosisToChoose>>, ambiguous_diagnoses,
+     "with the payout of each candidate"),
+    (Omitted<NamedDecisionPreview>, selected,
+     "what follows from the request, if no question is open"),
+    (std::vector<EarlierDecision>, decisions, "that were made before"),
+    (std::vector<SignedPreview>, proposals, "that an adjuster has signed"),
+    (Omitted<CaseObstacle>, obstacle, "why a claim in review has no verdicts"),
+    (std::vector<RecordId>, papers, "that an adjuster must read"),
+    (Omitted<bool>, pre_existing, "whether the disease is pre-existing, if that is known"),
+    (Omitted<std::string>, policy_note, "why persons decide the claims of this policy"),
+    (Omitted<OneOf<"open|letters_held|same_person">>, correction,
+     "the case of a bill that was corrected too late"),
+    (std::vector<ClaimFlag>, flags, "of risk control, open ones first"),
+    (std::string, patient_name, "on this version of the bill; empty if not known"));
 
 }  // namespace baolian::node::v1

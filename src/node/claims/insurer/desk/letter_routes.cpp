@@ -5,114 +5,88 @@
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/records/access/record_access.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 
-using api::json;
-
-json letter_state(const Services& services, const ClaimId& id, const contracts::ClaimState& claim) {
-  json out = {{"claim", id.hex()},
-              {"insurer_name", institution_name(services.state(), claim.insurer())},
-              {"state", std::string(enum_name(claim.phase))},
-              {"reporter_name", institution_name(services.state(), claim.reporter)},
-              {"filed_ms", claim.filed_at.value},
-              {"reviews", claim.reviews},
-              {"letter", "none"},
-              {"due_ms", nullptr}};
+v1::LetterState letter_state(const Services& services, const ClaimId& id,
+                             const contracts::ClaimState& claim) {
+  v1::LetterState out{.claim = id,
+                      .insurer_name = institution_name(services.state(), claim.insurer()),
+                      .state = claim.phase,
+                      .reviews = claim.reviews,
+                      .letter = "none"};
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
     const auto decision = contracts::find_decision(services.state(), id, n);
     if (!decision || is_outdated(services.state(), id, n)) continue;
     const bool waits = decision->owes_explanation();
-    out["letter"] = waits ? "waits" : "given";
-    if (decision->explain_due == TimeMs{}) out["letter"] = "on_request";
+    out.letter = waits ? "waits" : "given";
+    if (decision->explain_due == TimeMs{}) out.letter = "on_request";
     if (!waits) continue;
-    out["due_ms"] = decision->explain_due.value;
+    out.due_ms = decision->explain_due;
     break;
   }
-  if (claim.phase == contracts::ClaimPhase::waiting_paper) out["letter"] = "asks_for_papers";
+  if (claim.phase == contracts::ClaimPhase::waiting_paper) out.letter = "asks_for_papers";
   return out;
 }
 
 std::vector<ApiRoute> LetterRoutes::routes() {
   return {
-      {.method = "GET",
-       .path = "/v1/letters",
-       /// At an insurer. `person` has the last four characters of the ID number. `about` is
-       /// `decision` or `papers`. `held` is set after a late correction.
-       .summary = "The letters of this insurer that wait.",
-       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .retry = Retry::runs_again,
-       .parameters = {{"limit", Field::count}, {"after"}},
-       .answer = "letters:[Letter={claim decision:int person about:'papers'|'decision' held:bool "
-                 "due_ms:int|null}] next:text|null",
-       .handler = std::bind_front(&LetterRoutes::list, this)},
-      {.method = "POST",
-       .path = "/v1/letters/query",
-       /// `letter` is `waits`, `given`, `on_request`, `asks_for_papers` or `none`.
-       .summary = "The letters for a person at the counter.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .retry = Retry::runs_again,
-       .members = {required(api::person_field())},
-       .answer =
-           "letters:[{claim insurer_name reporter_name filed_ms:int reviews:int state:ClaimState "
-           "product_name product_name_en "
-           "due_ms:int|null letter:'none'|'waits'|'given'|'on_request'|'asks_for_papers'}] "
-           "access_height?:int",
-       .handler = std::bind_front(&LetterRoutes::find, this)},
+      v1::route<v1::ListLetters>(std::bind_front(&LetterRoutes::list, this)),
+      v1::route<v1::FindLetters>(std::bind_front(&LetterRoutes::find, this)),
       v1::route<v1::DeliverLetter>(std::bind_front(&LetterRoutes::deliver, this)),
   };
 }
 
-Result<std::string> LetterRoutes::list(const ApiCall& call) const {
+Result<v1::ListLetters::Out> LetterRoutes::list(const ApiCall&,
+                                                const v1::ListLetters::In& in) const {
   if (!api::is_own_kind(services_, ledger::InstitutionKind::insurer)) {
     return fail(Errc::bad_argument,
                 "insurers write letters; ask for those of the person in front of you by his "
                 "number");
   }
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(const Hash after, api::query_after<Hash>(call.http));
-  TRY(const auto page, letters_.letters().waiting(after, limit));
-  json letters = json::array();
+  const auto limit = std::min<std::size_t>(in.limit.value_or(api::kPageMax), api::kPageMax);
+  TRY(const auto page, letters_.letters().waiting(in.after.value_or(Hash()), limit));
+  v1::ListLetters::Out out;
   for (const auto& letter : page) {
-    letters.push_back(
-        {{"claim", letter.claim.hex()},
-         {"decision", letter.number},
-         {"person", letter.person},
-         {"about", letter.asks_for_papers ? "papers" : "decision"},
-         {"held", are_letters_held(services_, letter.claim)},
-         {"due_ms", letter.due == TimeMs{} ? json(nullptr) : json(letter.due.value)}});
+    out.letters.push_back(
+        {.claim = letter.claim,
+         .decision = letter.number,
+         .person = letter.person,
+         .about = letter.asks_for_papers ? "papers" : "decision",
+         .held = are_letters_held(services_, letter.claim),
+         .due_ms = letter.due == TimeMs{} ? std::nullopt : std::optional(letter.due)});
   }
-  json next = nullptr;
-  if (page.size() == limit) next = page.back().decision.hex();
-  return json{{"letters", letters}, {"next", next}}.dump();
+  if (page.size() == limit) out.next = page.back().decision;
+  return out;
 }
 
-Result<std::string> LetterRoutes::find(const ApiCall& call) const {
-  TRY(const std::string person, api::person_number(services_, call.body));
+Result<v1::FindLetters::Out> LetterRoutes::find(const ApiCall& call,
+                                                const v1::FindLetters::In& in) const {
+  TRY(const std::string person, v1::number_of(services_, in.person));
   TRY(const Height recorded, services_.access.record_question(call.member, "letter list", person));
   TRY(const std::vector<ClaimId> claims, claims_of_person(services_, letters_, person));
   const bool serves_everyone =
       api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance);
-  json letters = json::array();
+  v1::FindLetters::Out out;
   for (const ClaimId& id : claims) {
     const auto claim = contracts::find_claim(services_.state(), id);
     const bool may_ask = claim && (serves_everyone || claim->reporter == services_.self ||
                                    claim->insurer() == services_.self);
     if (!may_ask) continue;
-    json& row = letters.emplace_back(letter_state(services_, id, *claim));
     const auto terms =
         contracts::find_product(services_.state(), claim->product, claim->product_version);
     const auto product = call.node.contents.product(terms ? terms->content : Hash{});
-    row["product_name"] = product ? product->name.zh : "";
-    row["product_name_en"] = product ? product->name.en : "";
+    out.letters.push_back({.state = letter_state(services_, id, *claim),
+                           .reporter_name = institution_name(services_.state(), claim->reporter),
+                           .filed_ms = claim->filed_at,
+                           .product_name = product ? product->name.zh : "",
+                           .product_name_en = product ? product->name.en : ""});
   }
-  json out = {{"letters", letters}};
-  if (recorded.value > 0) out["access_height"] = recorded.value;
-  return out.dump();
+  if (recorded.value > 0) out.access_height = recorded;
+  return out;
 }
 
 Result<v1::DeliverLetter::Out> LetterRoutes::deliver(const ApiCall& call,

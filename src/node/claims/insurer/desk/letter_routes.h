@@ -4,14 +4,15 @@
 #include <vector>
 
 #include "node/claims/insurer/desk/claims_api.h"
+#include "node/claims/insurer/desk/letters_api.h"
 #include "node/persons/correspondence/letter_counter.h"
 #include "node/runtime/api/api_route.h"
 
 namespace baolian::node {
 
 /// State of a claim and its letters, without medical facts.
-nlohmann::json letter_state(const Services& services, const ClaimId& id,
-                            const contracts::ClaimState& claim);
+v1::LetterState letter_state(const Services& services, const ClaimId& id,
+                             const contracts::ClaimState& claim);
 
 class LetterRoutes {
  public:
@@ -22,8 +23,8 @@ class LetterRoutes {
   std::vector<ApiRoute> routes();
 
  private:
-  Result<std::string> list(const ApiCall& call) const;
-  Result<std::string> find(const ApiCall& call) const;
+  Result<v1::ListLetters::Out> list(const ApiCall& call, const v1::ListLetters::In& in) const;
+  Result<v1::FindLetters::Out> find(const ApiCall& call, const v1::FindLetters::In& in) const;
   Result<v1::DeliverLetter::Out> deliver(const ApiCall& call,
                                          const v1::DeliverLetter::In& in) const;
 

@@ -32,7 +32,6 @@
 namespace baolian::node {
 namespace {
 
-using api::json;
 using contracts::DecisionInput;
 using contracts::Language;
 using contracts::ReviewDecision;
@@ -55,10 +54,11 @@ Result<contracts::Decision> try_ruling(const DecisionInput& input) {
   return api::bad_body("an amount of this bill is beyond what the program computes; decline it");
 }
 
-/// The letter that the person gets if the decision is made now.
-void add_letter_preview(const Services& services, const CaseFile& file,
-                        const contracts::Decision& decision, const std::optional<Ruling>& ruling,
-                        PayeeKind payee, json& out) {
+/// The payout, and the letter that the person gets if the decision is made now.
+v1::DecisionPreview decision_preview(const Services& services, const CaseFile& file,
+                                     const DecisionInput& input,
+                                     const contracts::Decision& decision,
+                                     std::uint32_t bill_version, PayeeKind payee) {
   using contracts::ParameterId;
   const auto day_after = [&](std::uint64_t ms) {
     return contracts::civil_day(services.clock() + ms, services.genesis.utc_offset_minutes);
@@ -83,10 +83,12 @@ void add_letter_preview(const Services& services, const CaseFile& file,
   if (is_replaceable && decision.outcome == contracts::Outcome::payable) {
     facts.money = way_of_money(decision, payee, file.settlement, file.claim.payload.version);
   }
-  const auto [zh, en] = explanations(services, file, file.claim.next_decision, decision, ruling);
-  out["letter_zh"] = letter_text(facts, zh, Language::zh);
-  out["letter_en"] = letter_text(facts, en, Language::en);
-  out["persons_needed"] = persons_needed(file, decision);
+  const auto [zh, en] =
+      explanations(services, file, file.claim.next_decision, decision, input.ruling);
+  return {.payout = desk::case_payout(file, input, decision, bill_version, payee),
+          .letter_zh = letter_text(facts, zh, Language::zh),
+          .letter_en = letter_text(facts, en, Language::en),
+          .persons_needed = persons_needed(file, decision)};
 }
 
 Result<std::vector<desk::Choice>> read_answers(const std::vector<std::string>& given,
@@ -115,9 +117,9 @@ struct Selection {
     return desk::with_answers(choice.narrowed(input_of(look)), entered, questions, answers);
   }
   /// The body for /proposal.
-  json request(const Ruling& answered) const {
-    json out = desk::ruling_json(answered);
-    if (!diagnoses.empty()) out["diagnoses"] = diagnoses;
+  v1::ShownRuling request(const Ruling& answered) const {
+    v1::ShownRuling out = desk::ruling_answer(answered);
+    if (!diagnoses.empty()) out.diagnoses = diagnoses;
     return out;
   }
   bool has_open_question() const {
@@ -144,57 +146,60 @@ Result<Selection> with_diagnoses(const CaseLook& look, const Selection& before,
   return out;
 }
 
-Result<json> selection_json(const CaseLook& look, const Selection& selection) {
+Result<v1::RuledPayout> payout_of_selection(const CaseLook& look, const Selection& selection) {
   const Ruling ruling = selection.ruling(look);
   TRY(const DecisionInput input, selection.choice.ruled(input_of(look, ruling)));
   TRY(const contracts::Decision decision, try_ruling(input));
-  json out =
-      payout_change_json(decision, look.file.claim.payload.version, payee_now(look, decision));
-  out.update({{"ruling", selection.request(ruling)}, {"lines", desk::lines_json(decision)}});
-  return out;
+  return v1::RuledPayout{.amounts = {payout_answer(decision, payee_now(look, decision)),
+                                     look.file.claim.payload.version},
+                         .lines = desk::liability_payouts(decision),
+                         .ruling = selection.request(ruling)};
 }
 
 /// Each choice is computed with the answers to the other questions. One that the rules refuse is
 /// left out.
-json question_json(const CaseLook& look, Selection selection, std::size_t index) {
+v1::CaseQuestion question_with_payouts(const CaseLook& look, Selection selection,
+                                       std::size_t index) {
   const desk::Question& question = selection.questions[index];
-  json choices = json::array();
+  v1::CaseQuestion out{.what = std::string(enum_name(question.topic)),
+                       .items = question.items,
+                       .liability = question.liability};
   for (const desk::Choice choice : question.choices) {
     selection.answers[index] = choice;
-    auto row = selection_json(look, selection);
-    if (!row) continue;
-    (*row)["choice"] = enum_name(choice);
-    choices.push_back(*std::move(row));
+    if (auto payout = payout_of_selection(look, selection))
+      out.choices.push_back({std::string(enum_name(choice)), *std::move(payout)});
   }
-  return {{"what", enum_name(question.topic)},
-          {"items", question.items},
-          {"liability", question.liability},
-          {"choices", choices}};
+  return out;
 }
 
 /// An excluded candidate comes twice, since an adjuster confirms each exclusion.
-json candidates_json(const CaseLook& look, const Selection& selection,
-                     const claims::AmbiguousDiagnosis& diagnosis) {
+std::vector<v1::DiagnosisCandidate> candidates_with_payouts(
+    const CaseLook& look, const Selection& selection, const claims::AmbiguousDiagnosis& diagnosis) {
   std::vector<std::string> chosen = selection.diagnoses;
   std::erase_if(chosen, [&](std::string_view one) {
     return contracts::comparable_code(one.substr(0, one.find('='))) ==
            contracts::comparable_code(diagnosis.code);
   });
   chosen.emplace_back();
-  json out = json::array();
+  std::vector<v1::DiagnosisCandidate> out;
   for (const contracts::MapTarget& one : diagnosis.candidates) {
     const bool is_excluded = claims::is_excluded_candidate(input_of(look), diagnosis, one);
     for (const std::string_view end : {std::string_view(), claims::kPaysExcluded}) {
       if (!end.empty() && !is_excluded) continue;
       chosen.back().assign(diagnosis.code).append("=").append(one.code).append(end);
       const auto tried = with_diagnoses(look, selection, chosen);
-      const auto payout = tried ? selection_json(look, *tried) : Result<json>(tried.error());
-      out.push_back({{"choice", chosen.back()},
-                     {"code", one.code},
-                     {"name", one.name},
-                     {"excluded", is_excluded},
-                     {"has_questions", tried && tried->has_open_question()}});
-      out.back()[payout ? "payout" : "obstacle"] = payout ? *payout : json(payout.error().context);
+      auto payout =
+          tried ? payout_of_selection(look, *tried) : Result<v1::RuledPayout>(tried.error());
+      out.push_back({.choice = chosen.back(),
+                     .code = one.code,
+                     .name = one.name,
+                     .excluded = is_excluded,
+                     .has_questions = tried && tried->has_open_question()});
+      if (payout) {
+        out.back().payout = *std::move(payout);
+      } else {
+        out.back().obstacle = payout.error().context;
+      }
     }
   }
   return out;
@@ -203,10 +208,8 @@ json candidates_json(const CaseLook& look, const Selection& selection,
 Result<void> add_selected(const Services& services, const CaseLook& look,
                           const DecisionInput& input, v1::ClaimOptions& out) {
   TRY(const contracts::Decision decision, try_ruling(input));
-  const PayeeKind payee = payee_now(look, decision);
-  out.selected =
-      desk::payout_json(look.file, input, decision, look.file.claim.payload.version, payee);
-  add_letter_preview(services, look.file, decision, input.ruling, payee, out.selected);
+  out.selected = decision_preview(services, look.file, input, decision,
+                                  look.file.claim.payload.version, payee_now(look, decision));
   return ok();
 }
 
@@ -226,23 +229,23 @@ Result<void> add_questions(const ApiCall& call, const v1::ShowOptions::In& in, c
   TRY(Selection selection, with_diagnoses(look, entered, in.ruling.diagnoses));
   TRY(selection.answers, read_answers(in.answers, selection.questions));
   for (std::size_t i = 0; i < selection.questions.size(); ++i) {
-    out.questions.push_back(question_json(look, selection, i));
+    out.questions.push_back(question_with_payouts(look, selection, i));
   }
   for (const claims::AmbiguousDiagnosis& one : claims::ambiguous_diagnoses(input_of(look))) {
-    out.ambiguous_diagnoses.push_back(
-        {{"code", one.code}, {"candidates", candidates_json(look, selection, one)}});
+    if (!out.ambiguous_diagnoses) out.ambiguous_diagnoses.emplace();
+    out.ambiguous_diagnoses->push_back({one.code, candidates_with_payouts(look, selection, one)});
   }
   if (asked.verdict != ReviewDecision::accept) return ok();
   const DecisionInput answered = input_of(look, selection.ruling(look));
   TRY(const DecisionInput ruled, selection.choice.ruled(answered));
   if (selection.has_open_question() || selection.choice.is_incomplete(answered)) return ok();
   TRY(add_selected(call.services, look, ruled, out));
-  out.selected["ruling"] = selection.request(*answered.ruling);
+  out.selected->payout.ruling = selection.request(*answered.ruling);
   return ok();
 }
 
-json doubts_json(const Services& services, const CaseLook& look) {
-  if (look.verdicts.empty()) return json::array();
+std::vector<v1::ShownDoubt> doubts_of_look(const Services& services, const CaseLook& look) {
+  if (look.verdicts.empty()) return {};
   std::vector<BillDoubt> of_node = duplicate_doubts(look.comparison);
   const DecisionInput accepted = input_of(look, Ruling{ReviewDecision::accept, "…"});
   std::ranges::move(ruling_doubts(accepted, look.earlier_ruling), std::back_inserter(of_node));
@@ -250,17 +253,16 @@ json doubts_json(const Services& services, const CaseLook& look) {
   if (const auto doubt = doubt_of_contents(look.file)) of_node.push_back(*doubt);
   if (look.death) of_node.push_back(*look.death);
   if (const auto doubt = doubt_of_facts(services, look.file, accepted)) of_node.push_back(*doubt);
-  json out = bill_doubts_json(of_node);
+  std::vector<v1::ShownDoubt> out = shown_doubts(of_node);
   if (const auto& ruled = look.against_bureau) {
     const std::string claim = ruled->claim.hex().substr(0, 8);
     const std::string zh = ruled->is_pre_existing ? "属于" : "不属于";
     const std::string en = ruled->is_pre_existing ? "was" : "was not";
-    out.push_back(
-        {{"code", "history_ruled"},
-         {"text_zh",
-          "该被保险人的理赔 " + claim + " 已由理赔员认定" + zh + "既往症，与医保部门的答复相反"},
-         {"text_en", "in claim " + claim + ", adjusters ruled that the person " + en +
-                         " treated before the cover began; the bureau says the opposite"}});
+    out.push_back({.code = "history_ruled",
+                   .text_zh = "该被保险人的理赔 " + claim + " 已由理赔员认定" + zh +
+                              "既往症，与医保部门的答复相反",
+                   .text_en = "in claim " + claim + ", adjusters ruled that the person " + en +
+                              " treated before the cover began; the bureau says the opposite"});
   }
   std::set<contracts::DecisionReason> doubts(look.doubts.begin(), look.doubts.end());
   for (const auto& one : desk::all_doubts(input_of(look))) doubts.insert(one);
@@ -268,16 +270,14 @@ json doubts_json(const Services& services, const CaseLook& look) {
     const auto in = [&](Language language) {
       return contracts::reason_text(look.file.product, look.file.payload, one, language);
     };
-    out.push_back({{"code", enum_name(one.code)},
-                   {"text_zh", in(Language::zh)},
-                   {"text_en", in(Language::en)}});
+    out.push_back({std::string(enum_name(one.code)), in(Language::zh), in(Language::en)});
   }
   return out;
 }
 
 /// The decisions on the chain whose openings this node has.
-json earlier_decisions(const ApiCall& call, const CaseFile& file) {
-  json out = json::array();
+std::vector<v1::EarlierDecision> earlier_decisions(const ApiCall& call, const CaseFile& file) {
+  std::vector<v1::EarlierDecision> out;
   const auto posted = decisions_of(call.services.chain, file.id);
   if (!posted) return out;
   for (const PostedDecision& one : *posted) {
@@ -290,46 +290,42 @@ json earlier_decisions(const ApiCall& call, const CaseFile& file) {
       input.settlement.terms = kept->file.settlement->facts.terms;
       (void)load_lists(call.node.contents, input.settlement.terms);  // they only mark items
     }
-    json row = desk::payout_json(file, input, *decision, one.content.payload_version,
-                                 payee_in(one.content));
-    add_deciders(row, one);
+    out.push_back({.payout = desk::case_payout(file, input, *decision, one.content.payload_version,
+                                               payee_in(one.content)),
+                   .deciders = deciders_of(one),
+                   .number = one.content.number,
+                   .explanation_zh = kept->explanation_zh,
+                   .explanation_en = kept->explanation_en});
     if (const auto order = call.node.payments.find(decision_id(file.id, one.content.number))) {
-      row["payment"] = payment_json(*order, /*with_amount=*/true);
+      out.back().payment = payment_answer(*order, /*with_amount=*/true);
     }
-    row["number"] = one.content.number;
-    row["explanation_zh"] = kept->explanation_zh;
-    row["explanation_en"] = kept->explanation_en;
-    out.push_back(std::move(row));
   }
   return out;
 }
 
-json signatures_json(const Services& services, const Hash& name, const SignedProposal& proposal) {
-  json signers = json::array();
-  json names = json::array();
-  for (const MemberId& one : signers_of(services, proposal)) {
-    signers.push_back(one.hex());
-    names.push_back(or_throw(services.store.get(kMemberNames, one)).value_or(""));
+v1::DecisionSignatures signatures_of(const Services& services, const Hash& name,
+                                     const SignedProposal& proposal) {
+  v1::DecisionSignatures out{.content_hash = name,
+                             .signed_by = signers_of(services, proposal),
+                             .signed_ms = or_throw(services.store.get(kFirstSignatures, name))};
+  for (const MemberId& one : out.signed_by) {
+    out.signer_names.push_back(or_throw(services.store.get(kMemberNames, one)).value_or(""));
   }
-  const std::optional<TimeMs> at = or_throw(services.store.get(kFirstSignatures, name));
-  return {{"content_hash", name.hex()},
-          {"signed_by", signers},
-          {"signer_names", names},
-          {"signed_ms", at ? json(at->value) : json()}};
+  return out;
 }
 
-Result<json> signed_proposals(const Services& services, const PendingDecisions& pending,
-                              const CaseFile& file) {
-  json out = json::array();
+Result<std::vector<v1::SignedPreview>> signed_proposals(const Services& services,
+                                                        const PendingDecisions& pending,
+                                                        const CaseFile& file) {
+  std::vector<v1::SignedPreview> out;
   for (const auto& [name, proposal] : open_proposals(services, pending, file.id, file.claim)) {
     TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
     TRY(const KeptDecision kept, services.openings.find(content.decision));
     TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
-    json row = desk::payout_json(file, file.input(kept.file.standings, {}, kept.file.ruling),
-                                 decision, content.payload_version, payee_in(content));
-    add_letter_preview(services, file, decision, kept.file.ruling, payee_in(content), row);
-    row.update(signatures_json(services, name, proposal));
-    out.push_back(std::move(row));
+    const DecisionInput input = file.input(kept.file.standings, {}, kept.file.ruling);
+    out.push_back({decision_preview(services, file, input, decision, content.payload_version,
+                                    payee_in(content)),
+                   signatures_of(services, name, proposal)});
   }
   return out;
 }
@@ -365,13 +361,12 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
                        .unpaid = unpaid_word(services, id, file.claim),
                        .access_height = services.access.access_height(id, call.member.member.id),
                        .review_requested = file.claim.reviews > 0,
-                       .product = desk::terms_json(
+                       .product = desk::terms_answer(
                            policy ? file.product.for_class(policy->premium_class) : file.product),
                        .person_above_fen = file.product.additions.person_above,
-                       .bill = desk::bill_json(file),
-                       .doubts = doubts_json(services, look),
-                       .verdicts = api::enum_list(look.verdicts),
-                       .questions = json::array(),
+                       .bill = desk::bill_answer(file),
+                       .doubts = doubts_of_look(services, look),
+                       .verdicts = look.verdicts,
                        .decisions = earlier_decisions(call, file),
                        .pre_existing = file.settlement.terms.is_pre_existing};
   if (const auto& error = look.obstacle) {
@@ -379,7 +374,7 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
   }
   // Each access to a decided claim is a new entry, so a look that goes on does not repeat it.
   const bool goes_on = access != 0 && out.access_height.value == access;
-  TRY(out.similar_bills, desk::similar_bills_json(call, look.comparison, !goes_on));
+  TRY(out.similar_bills, desk::similar_claims(call, look.comparison, !goes_on));
   add_staff_facts(services, file, out);
   out.patient_name = name_on_bill(services, file.claim.payload, file.payload.person.value);
   const contracts::ClaimPayload bill = supplemented_bill(file);
@@ -389,26 +384,25 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
   return out;
 }
 
-Result<std::string> list_proposals(const PendingDecisions& pending, const ApiCall& call) {
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
-  json out = {{"proposals", json::array()}, {"next", nullptr}};
+Result<v1::ListSignedProposals::Out> list_proposals(const PendingDecisions& pending,
+                                                    const ApiCall& call,
+                                                    const v1::ListSignedProposals::In& in) {
+  const auto limit = std::min<std::size_t>(in.limit.value_or(api::kPageMax), api::kPageMax);
+  const ClaimId after = in.after.value_or(ClaimId());
+  v1::ListSignedProposals::Out out;
   const std::set<ClaimId> signed_claims = pending.signed_claims();
   for (auto id = signed_claims.upper_bound(after); id != signed_claims.end(); ++id) {
     const auto claim = contracts::find_claim(call.services.state(), *id);
     if (!claim) continue;
     for (const auto& [name, proposal] : open_proposals(call.services, pending, *id, *claim)) {
       if (proposal.is_approved()) continue;
-      json row = signatures_json(call.services, name, proposal);
-      row["claim"] = id->hex();
-      row["due_ms"] = claim->due.value;
-      out["proposals"].push_back(std::move(row));
+      out.proposals.push_back({signatures_of(call.services, name, proposal), *id, claim->due});
     }
-    if (out["proposals"].size() < limit) continue;
-    out["next"] = id->hex();
+    if (out.proposals.size() < limit) continue;
+    out.next = *id;
     break;
   }
-  return out.dump();
+  return out;
 }
 
 Result<v1::ProposedDecision> show_signed(const PendingDecisions& pending, const ApiCall& call,
@@ -430,14 +424,7 @@ Result<v1::ProposedDecision> show_signed(const PendingDecisions& pending, const 
 std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
   return {
       v1::route<v1::ShowOptions>(std::bind_front(show_options, std::cref(pending))),
-      {.method = "GET",
-       .path = "/v1/proposals",
-       .summary = "The decisions that wait for a second signature.",
-       .roles = {Role::claims_adjuster},
-       .retry = Retry::runs_again,
-       .parameters = {{"limit", Field::count}, {"after"}},
-       .answer = "proposals:[{...Signatures claim due_ms:int}] next:text|null",
-       .handler = std::bind_front(list_proposals, std::cref(pending))},
+      v1::route<v1::ListSignedProposals>(std::bind_front(list_proposals, std::cref(pending))),
       v1::route<v1::ShowSignedProposal>(std::bind_front(show_signed, std::cref(pending))),
   };
 }

@@ -5,13 +5,13 @@
 #include <set>
 
 #include "node/claims/insurer/decisions/held_payments.h"
+#include "node/claims/insurer/desk/payments_api.h"
 #include "node/claims/insurer/duplicates/repeated_repayments.h"
 #include "node/claims/insurer/payments/decision_json.h"
 #include "node/claims/insurer/payments/stored_orders.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/access/record_access.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
@@ -23,8 +23,6 @@
 #include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
-
-using api::json;
 
 namespace {
 
@@ -48,8 +46,8 @@ PaymentOutbox::Page newest_open(const PaymentOutbox& outbox, PaymentState state,
 }
 
 /// The orders of one claim are few, so they are one page.
-Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, TimeMs from, TimeMs to) {
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.http.query.at("claim"), "'claim'"));
+Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, const ClaimId& id, TimeMs from,
+                                            TimeMs to) {
   const auto claim = contracts::find_claim(call.services.state(), id);
   PaymentOutbox::Page out;
   for (std::uint16_t number = 1; claim && number < claim->next_decision; ++number) {
@@ -65,10 +63,9 @@ Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, TimeMs from, Ti
 }
 
 /// Money that persons repaid in this period, as orders with the times of their entries. They are
-/// few.
-Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs from, TimeMs to) {
-  const Services& services = call.services;
-  TRY(const ClaimId only, api::id_or(json(call.http.query), "claim", ClaimId()));
+/// few. `only`: zeros for all claims.
+Result<std::vector<PaymentOrder>> returned_money(const Services& services, const ClaimId& only,
+                                                 TimeMs from, TimeMs to) {
   TRY(const auto rows, services.store.scan(kMoneyBack, std::nullopt, LocalStore::kAllRows));
   std::set<std::pair<ClaimId, std::uint16_t>> decisions;
   for (const auto& row : rows) decisions.emplace(row.key.second, row.value.number);
@@ -93,19 +90,20 @@ Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs fro
 }
 
 /// A cancellation has a row of its own, so that the sum of a closed month stays as it was.
-json returned_json(const Services& services, const PaymentOrder& returned, bool with_amount) {
-  json out = payment_json(returned, /*with_amount=*/false);
+v1::ShownPayment returned_row(const Services& services, const PaymentOrder& returned,
+                              bool with_amount) {
+  v1::ShownPayment out = payment_answer(returned, /*with_amount=*/false);
   const auto kept = find_posted(services.store, services.state(), returned.claim, returned.number);
   const bool cancels = kept && kept->file.settlement->facts.cancels_repayment();
   const auto amount = static_cast<std::int64_t>(returned.instruction.amount);
-  out["state"] = cancels ? "return_cancelled" : "returned";
-  if (with_amount) out["amount_fen"] = cancels ? amount : -amount;
+  out.state = cancels ? "return_cancelled" : "returned";
+  if (with_amount) out.amount_fen = cancels ? amount : -amount;
   const Cancelled cancelled = cancelled_of(services, returned.claim, returned.number);
   if (cancelled.last == 0) return out;
   const bool is_whole = cancelled.amount == returned.instruction.amount;
-  if (is_whole) out["cancelled_by"] = cancelled.last;
-  out["reason"] = (is_whole ? "cancelled by decision " : "lowered by decision ") +
-                  std::to_string(cancelled.last);
+  if (is_whole) out.cancelled_by = cancelled.last;
+  out.reason = (is_whole ? "cancelled by decision " : "lowered by decision ") +
+               std::to_string(cancelled.last);
   return out;
 }
 
@@ -117,27 +115,28 @@ bool may_be_paid_outside(const Services& services, const ClaimId& id) {
 }
 
 /// An order with its id, and with the account that paid it or the reason why it waits.
-Result<json> order_json(const ApiCall& call, const PaymentOrder& order, bool with_amount) {
+Result<v1::ShownPayment> order_row(const ApiCall& call, const PaymentOrder& order,
+                                   bool with_amount) {
   const Hash& id = order.instruction.decision;
-  json out = payment_json(order, with_amount);
-  out["order"] = id.hex();
+  v1::ShownPayment out = payment_answer(order, with_amount);
+  out.order = id;
   if (!order.is_open()) {
     TRY(const auto entry, find_entry_of(call.services.store, as_subject(order.claim), id));
-    if (entry) out["account"] = enum_name(entry->credit);
+    if (entry) out.account = enum_name(entry->credit);
   }
   const OrderCheck check = call.node.payments.check(order);
   if (check.hold == Hold::none && (order.answer || !is_failing(order, check.hold))) return out;
-  out.update({{"may_be_paid", !order.is_known_unpaid()}, {"reason", hold_text(check, order)}});
-  if (check.hold != Hold::none) out["held"] = enum_name(check.hold);
-  if (!check.task.empty()) out["task"] = check.task;
-  if (may_be_paid_outside(call.services, order.claim)) out["may_be_paid_outside"] = true;
+  out.may_be_paid = !order.is_known_unpaid();
+  out.reason = hold_text(check, order);
+  if (check.hold != Hold::none) out.held = enum_name(check.hold);
+  if (!check.task.empty()) out.task = check.task;
+  if (may_be_paid_outside(call.services, order.claim)) out.may_be_paid_outside = true;
   return out;
 }
 
 /// With `payees=1`, for an adjuster who enters the orders at the bank. `rows` begins with theirs.
-Result<void> add_payees(const ApiCall& call, const std::vector<PaymentOrder>& orders, json& rows) {
-  TRY(const std::uint64_t is_asked, api::query_number(call.http, "payees", 0));
-  if (is_asked == 0) return ok();
+Result<void> add_payees(const ApiCall& call, const std::vector<PaymentOrder>& orders,
+                        std::vector<v1::ShownPayment>& rows) {
   if (!call.member.has(Role::claims_adjuster) ||
       call.member.member.kind != ledger::MemberKind::person) {
     return fail(Errc::not_authorized, "only a person with the role claims_adjuster sees payees");
@@ -145,78 +144,74 @@ Result<void> add_payees(const ApiCall& call, const std::vector<PaymentOrder>& or
   std::set<std::string> persons;
   for (std::size_t i = 0; i < orders.size(); ++i) {
     const PaymentInstruction& order = orders[i].instruction;
-    if (!rows[i].contains("amount_fen")) continue;
-    rows[i]["payee"] = order.payee;
+    if (!rows[i].amount_fen) continue;
+    rows[i].payee = order.payee;
     if (order.kind == PayeeKind::person) persons.insert(order.payee);
   }
   return api::log_looks(call.services, call.member, "payment list", persons);
 }
 
-Result<std::string> list_payments(const ApiCall& call) {
-  TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 1));
-  TRY(const std::uint64_t from_ms, api::query_number(call.http, "from_ms", 0));
-  TRY(const std::uint64_t to_ms, api::query_number(call.http, "to_ms", UINT64_MAX));
-  TRY(const std::uint64_t after, api::query_number(call.http, "after", UINT64_MAX));
-  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
+Result<v1::ListPayments::Out> list_payments(const ApiCall& call, const v1::ListPayments::In& in) {
+  const bool with_amounts = in.amounts.value_or(true);
+  const std::uint64_t limit = in.limit.value_or(UINT64_MAX);
   std::optional<PaymentState> state;
-  if (call.http.query.contains("state")) {
-    TRY(state, api::one_of<PaymentState>(call.http.query.at("state"), "state"));
+  if (in.state) {
+    TRY(state, api::one_of<PaymentState>(*in.state, "state"));
   }
   // Read first: each payment up to this block has its order by then.
   const Height height = call.services.chain.certified_height();
-  const TimeMs to{std::min(to_ms, after)};
+  const TimeMs to{std::min(in.to_ms.value_or(UINT64_MAX), in.after.value_or(UINT64_MAX))};
   PaymentOutbox::Page page;
-  if (call.http.query.contains("claim")) {
-    TRY(page, orders_of_claim(call, TimeMs{from_ms}, to));
+  if (in.claim) {
+    TRY(page, orders_of_claim(call, *in.claim, TimeMs{in.from_ms}, to));
   } else if (state && *state < PaymentState::posted) {
-    page = newest_open(call.node.payments, *state, TimeMs{from_ms}, to, limit);
+    page = newest_open(call.node.payments, *state, TimeMs{in.from_ms}, to, limit);
   } else {
-    TRY(page, call.node.payments.newest(TimeMs{from_ms}, to, limit));
+    TRY(page, call.node.payments.newest(TimeMs{in.from_ms}, to, limit));
   }
-  const json next = page.has_older ? json(page.orders.front().ordered_at.value) : json();
+  v1::ListPayments::Out out;
+  if (page.has_older) out.next = out.older_to_ms = page.orders.front().ordered_at;
   std::vector<PaymentOrder> returned;
   if (!state) {
-    const TimeMs from = page.has_older ? page.orders.front().ordered_at : TimeMs{from_ms};
-    TRY(returned, returned_money(call, from, to));
+    const TimeMs from = out.next.value_or(TimeMs{in.from_ms});
+    TRY(returned, returned_money(call.services, in.claim.value_or(ClaimId()), from, to));
   }
   std::erase_if(page.orders, [&](const PaymentOrder& one) { return state && one.state != state; });
   const std::vector<PaymentOrder>& orders = page.orders;
   ClaimView view;
-  if (with_amounts == 1 && orders.size() + returned.size() > 0) {
+  if (with_amounts && orders.size() + returned.size() > 0) {
     std::set<ClaimId> claims;
     for (const auto& order : orders) claims.insert(order.claim);
     for (const auto& one : returned) claims.insert(one.claim);
     TRY(view, call.services.access.view_claims(call.member, {claims.begin(), claims.end()},
                                                "amounts of all payments"));
   }
-  json payments = json::array();
   for (const auto& order : orders) {
-    TRY(json row, order_json(call, order, with_amounts == 1 && view.shows(order.claim)));
-    payments.push_back(std::move(row));
+    TRY(v1::ShownPayment row, order_row(call, order, with_amounts && view.shows(order.claim)));
+    out.payments.push_back(std::move(row));
   }
-  TRY(add_payees(call, orders, payments));
+  if (in.payees) TRY(add_payees(call, orders, out.payments));
   for (const auto& one : returned) {
-    const auto later = std::find_if(payments.begin(), payments.end(), [&](const json& row) {
-      return row["ordered_ms"].get<std::uint64_t>() > one.ordered_at.value;
-    });
-    payments.insert(later,
-                    returned_json(call.services, one, with_amounts == 1 && view.shows(one.claim)));
+    const auto later = std::ranges::find_if(
+        out.payments, [&](const v1::ShownPayment& row) { return row.ordered_ms > one.ordered_at; });
+    out.payments.insert(later,
+                        returned_row(call.services, one, with_amounts && view.shows(one.claim)));
   }
-  json out = {{"payments", payments}, {"older_to_ms", next}, {"next", next}};
-  if (with_amounts == 1) out["height"] = height.value;
-  if (view.height.value > 0) out["access_height"] = view.height.value;
-  return out.dump();
+  if (with_amounts) out.height = height;
+  if (view.height.value > 0) out.access_height = view.height;
+  return out;
 }
 
-Result<std::string> send_payments(const ApiCall& call) {
+Result<v1::SendPayments::Out> send_payments(const ApiCall& call, const v1::NoInputs&) {
   const api::StaffAction action{call, "payment send", ""};
   TRY(action.log());
-  return json{{"sent", call.node.payments.send_now()}}.dump();
+  return v1::SendPayments::Out{call.node.payments.send_now()};
 }
 
 /// One transfer can pay several orders, but a slip in the claim's id looks the same.
 Result<Changes> confirm_reference(const ApiCall& call, const PaymentOrder& order,
-                                  const std::string& reference) {
+                                  const v1::RecordPaymentOutcome::In& in) {
+  const std::string& reference = in.reference;
   TRY(const std::vector<JournalEntry> booked, entries_with(call.services.store, reference));
   if (booked.empty()) return Changes();
   StaffTask task{.kind = "reference_booked",
@@ -230,8 +225,8 @@ Result<Changes> confirm_reference(const ApiCall& call, const PaymentOrder& order
          .at_ms = one.at});
   }
   std::optional<Hash> accept;
-  if (call.body.contains("accept")) {
-    TRY(accept, api::id_member<Hash>(call.body, "accept"));
+  if (in.accept) {
+    TRY(accept, api::id_from<Hash>(*in.accept, "'accept'"));
   }
   return call.services.tasks.confirm(
       call, task, accept,
@@ -242,7 +237,8 @@ Result<Changes> confirm_reference(const ApiCall& call, const PaymentOrder& order
 /// The payment service answers for an order that it has, until it keeps failing. Staff may have
 /// paid one by hand that only the bank kept from being paid, also before a loss of data.
 Result<void> record_stated_outcome(const ApiCall& call, const PaymentOrder& order,
-                                   const std::string& reference) {
+                                   const v1::RecordPaymentOutcome::In& in) {
+  const std::string& reference = in.reference;
   if (order.answer && order.answer->reference == reference) return ok();
   if (!order.is_open()) {
     return fail(Errc::request_conflict,
@@ -254,7 +250,7 @@ Result<void> record_stated_outcome(const ApiCall& call, const PaymentOrder& orde
   }
   static std::mutex booking;
   const std::lock_guard lock(booking);
-  TRY(Changes accepted, confirm_reference(call, order, reference));
+  TRY(Changes accepted, confirm_reference(call, order, in));
   const api::StaffAction action{call, "payment outcome", order.claim.hex()};
   TRY(action.log(reference.empty() ? "unpaid" : reference));
   const StatedOutcome stated{.reference = reference,
@@ -267,92 +263,47 @@ Result<void> record_stated_outcome(const ApiCall& call, const PaymentOrder& orde
   return ok();
 }
 
-Result<std::string> record_payment_outcome(const ApiCall& call) {
-  TRY(const ClaimId claim, api::id_member<ClaimId>(call.body, "claim"));
-  TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 1, UINT16_MAX));
-  TRY(const bool is_unpaid, api::flag_or(call.body, "unpaid", false));
-  TRY(const bool is_returned, api::flag_or(call.body, "returned", false));
-  const std::string reference = api::text_or(call.body, "reference", "");
-  const std::string reason = api::text_or(call.body, "reason", "");
-  if (is_returned && reference.empty()) {
+Result<v1::ShownPayment> record_payment_outcome(const ApiCall& call,
+                                                const v1::RecordPaymentOutcome::In& in) {
+  const std::string& reference = in.reference;
+  if (in.returned && reference.empty()) {
     return api::bad_body("'returned' needs the 'reference' of the payment that came back");
   }
-  if (is_unpaid == !reference.empty() || reference.size() > PaymentAnswer::kReferenceBytesMax) {
+  if (in.unpaid == !reference.empty() || reference.size() > PaymentAnswer::kReferenceBytesMax) {
     return api::bad_body(
         "give either the bank's 'reference' of the payment, at most 128 bytes, or 'unpaid'");
   }
-  if (reason.size() > (is_returned ? PaymentAnswer::kReasonBytesMax : 0)) {
+  if (in.reason.size() > (in.returned ? PaymentAnswer::kReasonBytesMax : 0)) {
     return api::bad_body("'reason' goes with 'returned', and has at most 256 bytes");
   }
-  const Hash decision = decision_id(claim, static_cast<std::uint16_t>(number));
+  const Hash decision = decision_id(in.claim, static_cast<std::uint16_t>(in.decision));
   TRY(const std::vector<PaymentOrder> orders, orders_from(call.services.store, decision));
   TRY(const PaymentOrder order, call.node.payments.find(decision));
   const bool has_come_back = std::ranges::any_of(orders, [&](const PaymentOrder& one) {
     return one.state == PaymentState::returned && one.answer && one.answer->reference == reference;
   });
-  if (has_come_back && !is_returned) {
+  if (has_come_back && !in.returned) {
     return fail(Errc::request_conflict, "the transfer with this reference has come back");
   }
-  if (!is_returned) {
-    TRY(record_stated_outcome(call, order, reference));
+  if (!in.returned) {
+    TRY(record_stated_outcome(call, order, in));
   } else if (!has_come_back) {
-    const api::StaffAction action{call, "payment outcome", claim.hex()};
+    const api::StaffAction action{call, "payment outcome", in.claim.hex()};
     TRY(action.log("returned " + reference));
     TRY(action.step(call.node.payments.record_return(
-        decision, {.reference = reference, .member = call.member.member.id}, reason)));
+        decision, {.reference = reference, .member = call.member.member.id}, in.reason)));
   }
   TRY(const PaymentOrder recorded, call.node.payments.find(decision));
-  TRY(const json out, order_json(call, recorded, /*with_amount=*/false));
-  return out.dump();
+  return order_row(call, recorded, /*with_amount=*/false);
 }
 
 }  // namespace
 
 std::vector<ApiRoute> payment_routes() {
   return {
-      {.method = "GET",
-       .path = "/v1/payments",
-       /// With amounts, `height` names the block at which the list was read.
-       .summary = "Payment orders of this insurer.",
-       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields() + Fields{{"amounts", Field::flag},
-                                                   {"payees", Field::flag},
-                                                   {"limit", Field::count},
-                                                   {"after", Field::number},
-                                                   {"state"},
-                                                   {"claim"}},
-       .records_access = true,
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .answer =
-           "payments:[Payment] older_to_ms:int|null next:int|null height?:int access_height?:int",
-       .handler = list_payments},
-      {.method = "POST",
-       .path = "/v1/payments/send",
-       /// Sends all unpaid orders at once, without the pause between attempts.
-       .summary = "Sends all payment orders that are not paid to the payment service now.",
-       .roles = {Role::claims_adjuster},
-       .retry = Retry::kept_answer,
-       .answer = "sent:int",
-       .handler = send_payments},
-      {.method = "POST",
-       .path = "/v1/payments/outcome",
-       /// Give the bank's `reference`, or `unpaid`; or `returned` with the payment's `reference`.
-       /// A reference that is booked already needs `accept`.
-       .summary =
-           "Records whether the bank has paid a waiting order, or that a transfer came back.",
-       .roles = {Role::claims_adjuster},
-       .retry = Retry::kept_answer,
-       .members = {required({"claim"}),
-                   required({"decision", Field::count}),
-                   {"reference"},
-                   {"unpaid", Field::flag},
-                   {"returned", Field::flag},
-                   {"reason"},
-                   {"accept"}},
-       .answer = "...Payment",
-       .handler = record_payment_outcome},
+      v1::route<v1::ListPayments>(list_payments),
+      v1::route<v1::SendPayments>(send_payments),
+      v1::route<v1::RecordPaymentOutcome>(record_payment_outcome),
   };
 }
 

@@ -19,8 +19,6 @@
 namespace baolian::node {
 namespace {
 
-using api::json;
-
 /// Reads the caller's own signature on a decision.
 Result<ledger::Cosignature> approval_of(const ApiCall& call, const std::optional<std::string>& hex,
                                         const char* name) {
@@ -109,11 +107,10 @@ Result<v1::PassToPerson::Out> pass_to_person(ClaimAdjudicator& adjudicator, cons
 
 }  // namespace
 
-json bill_doubts_json(const std::vector<BillDoubt>& doubts) {
-  json out = json::array();
-  for (const BillDoubt& one : doubts) {
-    out.push_back({{"code", one.code}, {"text_zh", one.text_zh}, {"text_en", one.text_en}});
-  }
+std::vector<v1::ShownDoubt> shown_doubts(const std::vector<BillDoubt>& doubts) {
+  std::vector<v1::ShownDoubt> out;
+  out.reserve(doubts.size());
+  for (const BillDoubt& one : doubts) out.push_back({one.code, one.text_zh, one.text_en});
   return out;
 }
 
@@ -139,7 +136,7 @@ Result<v1::ProposedDecision> proposal_answer(const ApiCall& call, const ClaimId&
   out.persons_needed = proposal.persons_needed;
   out.explanation_zh = proposal.explanation_zh;
   out.explanation_en = proposal.explanation_en;
-  out.doubts = bill_doubts_json(proposal.doubts);
+  out.doubts = shown_doubts(proposal.doubts);
   const auto claim = contracts::find_claim(call.services.state(), id);
   TRY(const auto note, call.services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
   if (note) out.policy_note = note->reason;

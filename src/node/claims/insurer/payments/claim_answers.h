@@ -1,7 +1,7 @@
 /// A claim and its payout in the answers of several routes.
 #pragma once
 
-#include "node/runtime/api/typed_route.h"
+#include "node/runtime/api/write_receipt.h"
 
 namespace baolian::node::v1 {
 
@@ -29,6 +29,46 @@ RECORD(ShownAmounts,
     (std::string, withheld, "why the payout is withheld"),
     (std::vector<ShownReason>, reasons, "of the outcome"));
 
+RECORD(VersionPayout,
+    (Inline<Payout>, payout, ""),
+    (std::uint64_t, bill_version, "on which it was decided"));
+
+RECORD(Deciders,
+    (TimeMs, decided_ms, "when it was posted"),
+    (std::vector<MemberId>, adjusters, "who signed it; empty: the program decided"));
+
+RECORD(PayoutCheck,
+    (std::string, what, "was checked"),
+    (bool, holds, "its result"));
+using NamedCheck = Named<"Check", PayoutCheck>;
+
+using PaymentHold = OneOf<
+    "bill_corrected|money_kept|payee_dead|payee_changed|unreadable|paused|"
+    "overpayment|possible_death|payee_minor|task|returned|no_bank">;
+
+RECORD(ShownPayment,
+    (ClaimId, claim, "its id"),
+    (std::uint64_t, decision, "its number"),
+    (std::string, currency, "ISO 4217"),
+    (std::string, state,
+     "ordered, refused, paid, posted, cancelled, returned or return_cancelled"),
+    (std::uint64_t, attempts, "how often the payment service was asked"),
+    (std::string, reason, "why it is not paid, or what changed it; may be empty"),
+    (std::string, reference, "the bank's; empty without one"),
+    (TimeMs, ordered_ms, "when it was ordered"),
+    (TimeMs, next_attempt_ms, "when the payment service is asked again"),
+    (Omitted<std::int64_t>, amount_fen, "negative for money that the person repaid"),
+    (Omitted<std::uint64_t>, returned_fen, "of a transfer that came back; `amount_fen` is 0 then"),
+    (Omitted<std::uint64_t>, cancelled_by, "the decision that cancelled this repayment"),
+    (Omitted<Hash>, order, "its id"),
+    (Omitted<std::string>, payee, "with `payees`: who gets the money"),
+    (Omitted<OneOf<"bank|test_bank">>, account, "that paid it"),
+    (Omitted<PaymentHold>, held, "why it is not sent"),
+    (Omitted<std::string>, task, "id of the task that holds it"),
+    (Omitted<bool>, may_be_paid, "of an order that waits: it is not known to be unpaid"),
+    (Omitted<bool>, may_be_paid_outside, "its policy year has a payment that is not booked"));
+using NamedPayment = Named<"Payment", ShownPayment>;
+
 struct Claim {
   static constexpr std::string_view kSchema = "Claim";
   ClaimId claim = {};
@@ -54,7 +94,7 @@ struct Claim {
 
   FIELDS(Claim){
       FIELD(claim, "its id"),
-      SHAPED_FIELD(state, "ClaimState", "where it stands"),
+      FIELD_AS(ClaimState, state, "where it stands"),
       FIELD(insurer, "its id"),
       FIELD(insurer_name, kAnyLength, "its name"),
       FIELD(reporter, "id of the hospital"),

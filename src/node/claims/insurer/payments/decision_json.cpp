@@ -1,13 +1,9 @@
 #include "node/claims/insurer/payments/decision_json.h"
 
-#include <nlohmann/json.hpp>
-
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/claim_answers.h"
 
 namespace baolian::node {
-
-using nlohmann::json;
 
 std::optional<std::string> unpaid_word(const Services& services, const ClaimId& id,
                                        const contracts::ClaimState& claim) {
@@ -74,19 +70,6 @@ v1::Payout payout_answer(const contracts::Decision& decision, PayeeKind payee) {
   return out;
 }
 
-json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version) {
-  json out = api::answer_json(payout_answer(amounts));
-  out["bill_version"] = bill_version;
-  return out;
-}
-
-json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
-                        PayeeKind payee) {
-  json out = api::answer_json(payout_answer(decision, payee));
-  out["bill_version"] = bill_version;
-  return out;
-}
-
 PayeeKind payee_in(const contracts::ClaimsDecide& content) {
   return content.settlement ? content.settlement->payee : PayeeKind::person;
 }
@@ -103,33 +86,23 @@ v1::ShownAmounts amounts_answer(const contracts::Decision& decision,
   return out;
 }
 
-json decision_json(const contracts::Decision& decision, const contracts::ClaimsDecide& content) {
-  json out = api::answer_json(amounts_answer(decision, content));
-  out["outcome"] = enum_name(decision.outcome);
-  return out;
-}
+v1::Deciders deciders_of(const PostedDecision& posted) { return {posted.at, posted.adjusters}; }
 
-void add_deciders(json& decision, const PostedDecision& posted) {
-  decision["decided_ms"] = posted.at.value;
-  decision["adjusters"] = json::array();
-  for (const MemberId& one : posted.adjusters) decision["adjusters"].push_back(one.hex());
-}
-
-json payment_json(const PaymentOrder& order, bool with_amount) {
-  json out = {{"claim", order.claim.hex()},
-              {"decision", order.number},
-              {"currency", order.instruction.currency},
-              {"state", std::string(enum_name(order.state))},
-              {"attempts", order.attempts},
-              {"reason", order.is_open() || !order.answer ? order.last_reason : ""},
-              {"reference", order.answer ? order.answer->reference : std::string()},
-              {"ordered_ms", order.ordered_at.value},
-              {"next_attempt_ms", order.next_attempt.value}};
+v1::ShownPayment payment_answer(const PaymentOrder& order, bool with_amount) {
+  v1::ShownPayment out{.claim = order.claim,
+                       .decision = order.number,
+                       .currency = order.instruction.currency,
+                       .state = std::string(enum_name(order.state)),
+                       .attempts = order.attempts,
+                       .reason = order.is_open() || !order.answer ? order.last_reason : "",
+                       .reference = order.answer ? order.answer->reference : std::string(),
+                       .ordered_ms = order.ordered_at,
+                       .next_attempt_ms = order.next_attempt};
   if (!with_amount) return out;
   // The order that follows a returned one has the amount, so a list counts it once.
   const bool is_returned = order.state == PaymentState::returned;
-  out["amount_fen"] = is_returned ? 0 : order.instruction.amount;
-  if (is_returned) out["returned_fen"] = order.instruction.amount;
+  out.amount_fen = is_returned ? 0 : static_cast<std::int64_t>(order.instruction.amount);
+  if (is_returned) out.returned_fen = order.instruction.amount;
   return out;
 }
 

@@ -1,7 +1,5 @@
-/// A decision and its payment as JSON for the API.
+/// A decision and its payment in the answers of the API.
 #pragma once
-
-#include <nlohmann/json_fwd.hpp>
 
 #include "contracts/adjudication/decision.h"
 #include "node/claims/insurer/payments/payment_outbox.h"
@@ -12,8 +10,10 @@ namespace baolian::node {
 
 namespace v1 {
 struct Claim;
+struct Deciders;
 struct Payout;
 struct ShownAmounts;
+struct ShownPayment;
 }  // namespace v1
 
 v1::Claim claim_answer(const Services& services, const ClaimId& id,
@@ -21,25 +21,16 @@ v1::Claim claim_answer(const Services& services, const ClaimId& id,
 v1::Payout payout_answer(const DecisionAmounts& amounts);
 v1::Payout payout_answer(const contracts::Decision& decision, PayeeKind payee);
 DecisionAmounts decided_amounts(const contracts::Decision& decision, PayeeKind payee);
-/// The whole payout, the difference that moves, the kept part, the bill's version and the payee.
-nlohmann::json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version);
-nlohmann::json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
-                                  PayeeKind payee);
 PayeeKind payee_in(const contracts::ClaimsDecide& content);
 /// `content`: the operation that commits to the decision.
 v1::ShownAmounts amounts_answer(const contracts::Decision& decision,
                                 const contracts::ClaimsDecide& content);
-/// The same with the outcome.
-nlohmann::json decision_json(const contracts::Decision& decision,
-                             const contracts::ClaimsDecide& content);
-
-/// Adds when the decision was posted and which adjusters signed it. None: the program decided.
-void add_deciders(nlohmann::json& decision, const PostedDecision& posted);
+v1::Deciders deciders_of(const PostedDecision& posted);
 
 /// `Claim.unpaid`.
 std::optional<std::string> unpaid_word(const Services& services, const ClaimId& id,
                                        const contracts::ClaimState& claim);
 
-nlohmann::json payment_json(const PaymentOrder& order, bool with_amount);
+v1::ShownPayment payment_answer(const PaymentOrder& order, bool with_amount);
 
 }  // namespace baolian::node
