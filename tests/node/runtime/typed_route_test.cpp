@@ -22,7 +22,7 @@ Result<typename R::In> received(const std::string& target, const std::string& bo
   net::HttpRequest http;
   http.query = net::parse_http_target(target).value().query;
   http.body = body;
-  const ApiRoute declared = untyped(R::kRoute, inputs_of<typename R::In>(), "", {});
+  const ApiRoute declared = api_route(R::kRoute, inputs_of<typename R::In>(), nullptr, {});
   TRY(const json checked, api::check_fields(declared, http));
   TRY(api::check_required(declared, checked));
   return parse<R>(http, {"v1", "things", id, "verb"}, checked);
@@ -87,9 +87,9 @@ TEST_CASE("typed route: an uploaded file is not copied", "[node][api]") {
   CHECK((in.file_base64.data() == body["file_base64"].get_ref<const std::string&>().data()));
 }
 
-TEST_CASE("typed route: a JSON member is left out only if it is null", "[node][api]") {
+TEST_CASE("typed route: an omitted list is written if it is only empty", "[node][api]") {
   CHECK_FALSE(api::answer_json(Enrol::Out{}).contains("lines"));
-  const Enrol::Out nobody{.lines = json::array()};
+  const Enrol::Out nobody{.lines = std::vector<AttestedPolicy>()};
   CHECK(api::answer_json(nobody).dump() ==
         R"({"attested":false,"certified_ms":0,"consents":[],"height":0,"lines":[],)"
         R"("pending":0,"policies":[],"skipped_enrolled":0})");

@@ -5,13 +5,12 @@
 #include "contracts/calendar.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
+#include "node/consortium/administration/insured_api.h"
 #include "node/consortium/administration/routes.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/policies_api.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
-#include "node/runtime/api/api_answer.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/tables.h"
@@ -20,41 +19,7 @@ namespace baolian::node {
 namespace {
 
 /// Bounds time and memory of one request. A city's product has millions of policies.
-constexpr std::uint32_t kPoliciesCounted = 100'000;
-
-struct EnrolmentDay {
-  std::string day;
-  std::uint64_t enrolled = 0;
-  std::uint64_t confirmed = 0;
-
-  FIELDS(EnrolmentDay){
-      FIELD(day, at_most(16), "of the enrolment"),
-      FIELD(enrolled, "policies"),
-      FIELD(confirmed, "those of them whose consent an attestor has confirmed since"),
-  };
-};
-
-struct OpenConsents {
-  std::string reason;
-  std::uint64_t count = 0;
-
-  FIELDS(OpenConsents){
-      FIELD(reason, at_most(32), "as `consent` of a person's policy"),
-      FIELD(count, "policies"),
-  };
-};
-
-struct EnrolmentCounts {
-  std::vector<EnrolmentDay> days;
-  std::vector<OpenConsents> open;
-  std::optional<PolicyId> next;
-
-  FIELDS(EnrolmentCounts){
-      FIELD(days, at_most(kPoliciesCounted), "ascending"),
-      FIELD(open, at_most(32), "consents without effect"),
-      FIELD(next, "for `after`; add the counts of all pages"),
-  };
-};
+constexpr std::uint64_t kPoliciesCounted = 100'000;
 
 std::string enrolment_state(const Services& services, const PolicyId& id,
                             const contracts::EnrolmentConsent& consent) {
@@ -66,34 +31,32 @@ std::string enrolment_state(const Services& services, const PolicyId& id,
   return or_throw(services.store.get(kAttestorAnswers, id)).value_or("not_asked");
 }
 
-Result<EnrolmentCounts> count_enrolment(const ApiCall& call) {
+Result<v1::CountEnrolment::Out> count_enrolment(const ApiCall& call,
+                                                const v1::CountEnrolment::In& in) {
   const Services& services = call.services;
-  TRY(const ProductId product, api::id_from<ProductId>(call.path[2], "the product"));
-  const api::json query = call.http.query;
-  TRY(const std::uint32_t from, api::civil_day_or(query, "from", 0));
-  TRY(const std::uint32_t to, api::civil_day_or(query, "to", UINT32_MAX));
+  TRY(const std::uint32_t from, v1::day_of(in.from, "from", 0));
+  TRY(const std::uint32_t to, v1::day_of(in.to, "to", UINT32_MAX));
   if (to < from) return api::bad_body("the period ends before it begins: look at 'from' and 'to'");
-  TRY(const std::size_t limit, api::query_limit(call.http, kPoliciesCounted));
-  TRY(const PolicyId after, api::query_after<PolicyId>(call.http));
-  const auto first = contracts::find_product(services.state(), product, 1);
+  const std::size_t limit = std::min(in.limit.value_or(kPoliciesCounted), kPoliciesCounted);
+  const auto first = contracts::find_product(services.state(), in.product, 1);
   if (!first || first->insurer != services.self) {
     return fail(Errc::not_found, "this institution has no such product");
   }
-  Bytes begin = contracts::keys::policy(after);
+  Bytes begin = contracts::keys::policy(in.after);
   begin.push_back(0);
   const auto rows = services.state().scan(as_bytes("policy/"), begin, limit);
-  std::map<std::uint32_t, EnrolmentDay> days;
+  std::map<std::uint32_t, v1::EnrolmentDay> days;
   std::map<std::string, std::uint64_t> open;
   for (const ledger::KeyValue& row : rows) {
     TRY(const auto policy, decode<contracts::PolicyState>(row.value));
     const auto day = contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes);
-    if (policy.product != product || day < from || day > to) continue;
+    if (policy.product != in.product || day < from || day > to) continue;
     ++days[day].enrolled;
     if (policy.consent.attested_at != TimeMs{}) ++days[day].confirmed;
     ++open[enrolment_state(services, contracts::keys::last_id<PolicyId>(row.key), policy.consent)];
   }
   open.erase("confirmed");
-  EnrolmentCounts out;
+  v1::CountEnrolment::Out out;
   for (const auto& [day, counts] : days) {
     out.days.push_back({contracts::civil_date_text(day), counts.enrolled, counts.confirmed});
   }
@@ -136,19 +99,8 @@ Result<v1::PersonPolicies> query_policies(const ApiCall& call, const v1::FindPol
 }  // namespace
 
 std::vector<ApiRoute> insured_routes() {
-  constexpr Roles kOfficers = {Role::claims_adjuster, Role::compliance, Role::data_officer};
   return {
-      {.method = "GET",
-       .path = "/v1/products/*/enrolment",
-       /// A page reads up to 100,000 policies: add the counts of all pages. `open` counts the
-       /// consents without effect, by reason.
-       .summary = "How many persons were enrolled each day, and why consents have no effect.",
-       .roles = kOfficers,
-       .retry = Retry::runs_again,
-       .parameters = {{"from"}, {"to"}, {"limit", Field::count}, {"after"}},
-       .in_upgrade_mode = true,
-       .answer = api::members_of<EnrolmentCounts>(),
-       .handler = api::answer(count_enrolment)},
+      v1::route<v1::CountEnrolment>(count_enrolment),
       v1::route<v1::FindPolicies>(query_policies),
   };
 }

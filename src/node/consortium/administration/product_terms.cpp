@@ -6,228 +6,37 @@
 #include "formats/input/product_json.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/common/publishable.h"
+#include "node/consortium/administration/product_terms_api.h"
 #include "node/consortium/administration/routes.h"
 #include "node/insurance/pricing/payout_curve.h"
 #include "node/insurance/pricing/product_upload.h"
 #include "node/insurance/pricing/tried_years.h"
-#include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 
 namespace baolian::node {
 namespace {
 
-struct CoveredKinds {
-  std::vector<contracts::ReportKind> reports;
-
-  FIELDS(CoveredKinds){FIELD(reports, set_of(4), "none = stays, and other kinds by a person")};
-};
-
 using contracts::Language;
 using contracts::Product;
 
 constexpr std::uint32_t kVersionsListed = 100;
 constexpr std::uint32_t kTrialStaysMax = 100;
-constexpr std::uint32_t kProductTextMax = 8 << 20;
 
-struct NamedSharer {
-  InstitutionId institution;
-  std::string name;
-  std::uint32_t share = 0;
-
-  FIELDS(NamedSharer){
-      FIELD(institution, "an insurer"),
-      FIELD(name, at_most(128), "its name"),
-      FIELD(share, "parts per million"),
-  };
-};
-
-struct PublishedVersion {
-  std::uint32_t version = 0;
-  std::optional<contracts::BothLanguages> name;
-  std::string from;
-  std::string to;
-  Hash content;
-  TimeMs published_ms;
-  std::vector<contracts::PremiumSource> premium_sources;
-  std::vector<NamedSharer> sharers{};
-  bool sharers_differ = false;
-
-  FIELDS(PublishedVersion){
-      FIELD(version, "from 1"),
-      FIELD(name, "null without content, or while this node fetches it"),
-      FIELD(from, at_most(16), "first day on which cover may start"),
-      FIELD(to, at_most(16), "last one"),
-      FIELD(content, "hash of the terms; zeros = none"),
-      FIELD(published_ms, "block time"),
-      FIELD(premium_sources, at_most(3), "how premiums may be paid"),
-      FIELD(sharers, at_most(contracts::kSharersMax), "who signed; the publisher bears the rest"),
-      FIELD(sharers_differ, "the terms name other shares than those that were signed"),
-  };
-};
-
-struct PublishedProduct {
-  ProductId product;
-  InstitutionId publisher;
-  std::string publisher_name;
-  std::vector<PublishedVersion> versions;
-
-  FIELDS(PublishedProduct){
-      FIELD(product, "its id"),
-      FIELD(publisher, "the insurer"),
-      FIELD(publisher_name, at_most(128), "its name"),
-      FIELD(versions, at_most(kVersionsListed), "the newest first"),
-  };
-};
-
-struct PublishedProducts {
-  std::vector<PublishedProduct> products;
-  std::optional<ProductId> next;
-
-  FIELDS(PublishedProducts){
-      FIELD(products, at_most(api::kPageMax), "in the order of their ids"),
-      FIELD(next, "for `after`; null at the end"),
-  };
-};
-
-struct ProductValues {
-  contracts::BothLanguages name;
-  std::string from;
-  std::string to;
-  contracts::CoverBasis cover_basis{};
-  contracts::ClaimAuthorization authorization{};
-  std::vector<contracts::PremiumSource> premium_sources;
-  std::uint16_t waiting_days = 0;
-  std::uint64_t total_limit = 0;
-  std::vector<contracts::DeductibleGroup> groups;
-  std::vector<contracts::Liability> liabilities;
-  std::vector<contracts::CodeRange> excluded_diagnoses;
-
-  FIELDS(ProductValues){
-      FIELD(name, "for people"),
-      FIELD(from, at_most(16), "first day on which cover may start"),
-      FIELD(to, at_most(16), "last one"),
-      FIELD(cover_basis, "which date must be covered"),
-      FIELD(authorization, "consent per claim or standing"),
-      FIELD(premium_sources, at_most(3), "how premiums may be paid"),
-      FIELD(waiting_days, "from the first day of a policy"),
-      FIELD(total_limit, "of a policy year, minor units"),
-      FIELD(groups, at_most(16), "deductibles and tiers"),
-      FIELD(liabilities, at_most(32), "by number"),
-      FIELD(excluded_diagnoses, at_most(256), "a person decides on a bill with one of these"),
-  };
-};
-
-struct BenefitTerms {
-  std::uint16_t liability = 0;
-  contracts::BenefitUnit per{};
-  std::uint64_t amount_fen = 0;
-  std::uint16_t days_of_stay = 0;
-
-  FIELDS(BenefitTerms){
-      FIELD(liability, "its number"),
-      FIELD(per, "each day in hospital, or once a year"),
-      FIELD(amount_fen, "the fixed sum"),
-      FIELD(days_of_stay, "the most days of one stay; 0 = no limit"),
-  };
-};
-
-struct ProductTerms {
-  std::string file;
-  ProductValues values;
-  std::optional<std::uint64_t> person_above_fen;
-  std::uint64_t items_tolerance_fen = 0;
-  contracts::PublicSettlementRule public_settlement{};
-  std::vector<CoveredKinds> kinds;
-  bool order_free = false;
-  std::vector<PayoutCurve> curves;
-  std::vector<ClassTerms> classes;
-  std::vector<BenefitTerms> benefits;
-
-  FIELDS(ProductTerms){
-      FIELD(file, at_most(kProductTextMax), "the text of the product's file"),
-      FIELD(values, "its main values, with integers in place of decimal texts"),
-      FIELD(person_above_fen, "two persons decide on a payout above it"),
-      FIELD(items_tolerance_fen, "by how much items and total of an invoice may differ"),
-      FIELD(public_settlement, "confirmed: a person decides unless a bureau signed the bill"),
-      FIELD(kinds, at_most(32), "of bills that each liability covers, in their order"),
-      FIELD(order_free, "whether the year's sum is independent of the order of bills"),
-      FIELD(curves, at_most(32), "of each liability that pays expenses"),
-      FIELD(classes, at_most(32), "adult and minor if the product names none"),
-      FIELD(benefits, at_most(32), "of the liabilities that pay a fixed sum"),
-  };
-};
-
-struct ShownProduct {
-  PublishedProduct published;
-  std::uint32_t version = 0;
-  std::optional<ProductTerms> terms;
-
-  FIELDS(ShownProduct){
-      FIELD(published, "as in the list"),
-      FIELD(version, "of the terms"),
-      FIELD(terms, "null for a product without content"),
-  };
-};
-
-struct TriedStay {
-  std::string stay;
-  contracts::Outcome outcome{};
-  std::uint64_t billed_fen = 0;
-  std::uint64_t covered_fen = 0;
-  std::uint64_t payable_fen = 0;
-  std::string explanation_zh;
-  std::string explanation_en;
-
-  FIELDS(TriedStay){
-      FIELD(stay, at_most(256), "its number"),
-      FIELD(outcome, "of the engine"),
-      FIELD(billed_fen, "sum of its invoices"),
-      FIELD(covered_fen, "the part that counts for deductibles and tiers"),
-      FIELD(payable_fen, "after the earlier stays of the file"),
-      FIELD(explanation_zh, at_most(kProductTextMax), "as in the letter"),
-      FIELD(explanation_en, at_most(kProductTextMax), "the same in English"),
-  };
-};
-
-struct FileFault {
-  std::string of;
-  std::string message;
-
-  FIELDS(FileFault){
-      FIELD(of, at_most(8), "file or bill"),
-      FIELD(message, at_most(4096), "with the place"),
-  };
-};
-
-struct CheckedProduct {
-  std::vector<FileFault> errors;
-  std::string content_base64;
-  std::optional<ProductTerms> terms;
-  std::vector<TriedStay> stays;
-
-  FIELDS(CheckedProduct){
-      FIELD(errors, at_most(kTrialStaysMax), "the first of the file, or those of the bill"),
-      FIELD(content_base64, at_most(kProductTextMax), "for POST /v1/products; empty if wrong"),
-      FIELD(terms, "null if the file is wrong"),
-      FIELD(stays, at_most(kTrialStaysMax), "of the bill, in one policy year for each person"),
-  };
-};
-
-ProductTerms terms_of(const Product& product) {
-  const ProductValues values{product.name,
-                             contracts::civil_date_text(product.from_day),
-                             contracts::civil_date_text(product.to_day),
-                             product.cover_basis,
-                             product.authorization,
-                             product.premium_sources,
-                             product.waiting_days,
-                             product.total_limit,
-                             product.groups,
-                             product.liabilities,
-                             product.excluded_diagnoses};
-  std::vector<CoveredKinds> kinds;
-  std::vector<BenefitTerms> benefits;
+v1::ProductTerms terms_of(const Product& product) {
+  const v1::ProductValues values{product.name,
+                                 contracts::civil_date_text(product.from_day),
+                                 contracts::civil_date_text(product.to_day),
+                                 product.cover_basis,
+                                 product.authorization,
+                                 product.premium_sources,
+                                 product.waiting_days,
+                                 product.total_limit,
+                                 product.groups,
+                                 product.liabilities,
+                                 product.excluded_diagnoses};
+  std::vector<v1::CoveredKinds> kinds;
+  std::vector<v1::BenefitTerms> benefits;
   for (const auto& liability : product.liabilities) {
     kinds.push_back({liability.reports});
     if (const auto& benefit = liability.terms.benefit) {
@@ -246,11 +55,11 @@ ProductTerms terms_of(const Product& product) {
           benefits};
 }
 
-PublishedProduct published_product(const ApiCall& call, const ProductId& id) {
+v1::PublishedProduct published_product(const ApiCall& call, const ProductId& id) {
   const ledger::StateReader& state = call.services.state();
   std::uint32_t version = 0;
   while (contracts::find_product(state, id, version + 1)) ++version;
-  PublishedProduct out{id, {}, {}, {}};
+  v1::PublishedProduct out{id, {}, {}, {}};
   for (; version > 0 && out.versions.size() < kVersionsListed; --version) {
     const auto row = contracts::find_product(state, id, version);
     const auto content = call.node.contents.product(row->content);
@@ -259,7 +68,7 @@ PublishedProduct published_product(const ApiCall& call, const ProductId& id) {
                             contracts::civil_date_text(row->from_day),
                             contracts::civil_date_text(row->to_day), row->content,
                             row->registered_at, row->premium_sources});
-    PublishedVersion& listed = out.versions.back();
+    v1::PublishedVersion& listed = out.versions.back();
     for (const contracts::Sharer& one : row->sharers) {
       listed.sharers.push_back(
           {one.institution, institution_name(state, one.institution), one.share});
@@ -270,11 +79,11 @@ PublishedProduct published_product(const ApiCall& call, const ProductId& id) {
   return out;
 }
 
-Result<PublishedProducts> list_products(const ApiCall& call) {
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(ProductId last, api::query_after<ProductId>(call.http));
+Result<v1::ListProducts::Out> list_products(const ApiCall& call, const v1::ListProducts::In& in) {
+  const std::size_t limit = std::min(in.limit.value_or(api::kPageMax), api::kPageMax);
+  ProductId last = in.after;
   const Bytes prefix = contracts::keys::products();
-  PublishedProducts out;
+  v1::ListProducts::Out out;
   while (true) {
     const auto rows =
         call.services.state().scan(prefix, contracts::keys::product(last, UINT32_MAX), 1);
@@ -287,13 +96,13 @@ Result<PublishedProducts> list_products(const ApiCall& call) {
   return out;
 }
 
-Result<ShownProduct> show_product(const ApiCall& call) {
-  TRY(const ProductId id, api::id_from<ProductId>(call.path[2], "the product"));
-  ShownProduct out{published_product(call, id), 0, {}};
+Result<v1::ShowProduct::Out> show_product(const ApiCall& call, const v1::ShowProduct::In& in) {
+  const ProductId& id = in.product;
+  v1::ShowProduct::Out out{published_product(call, id), 0, {}};
   if (out.published.versions.empty()) return fail(Errc::not_found, "no such product");
   const std::uint32_t newest = out.published.versions.front().version;
-  TRY(const std::uint64_t version, api::query_number(call.http, "version", newest));
-  if (version == 0 || version > newest) {
+  const std::uint64_t version = in.version.value_or(newest);
+  if (version > newest) {
     return fail(Errc::not_found, "the product has the versions 1 to " + std::to_string(newest));
   }
   out.version = static_cast<std::uint32_t>(version);
@@ -310,7 +119,7 @@ Result<ShownProduct> show_product(const ApiCall& call) {
 /// The policy covers the product's days in its first class, and no other insurer has paid. A bill
 /// with a settlement number counts as confirmed by the bureau.
 Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, BytesView bill,
-                      CheckedProduct& out) {
+                      v1::CheckProduct::Out& out) {
   const Services& services = call.services;
   const Product& product = upload.product;
   TRY(const auto lists, pricing::lists_of_upload(call, upload));
@@ -359,8 +168,9 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
   return ok();
 }
 
-Result<input::ProductFile> publishable_product(const ApiCall& call, BytesView text) {
-  TRY(input::ProductFile file, pricing::read_product_upload(text, call.body));
+Result<input::ProductFile> publishable_product(const ApiCall& call, BytesView text,
+                                               const std::vector<v1::UploadedFile>& lists) {
+  TRY(input::ProductFile file, pricing::read_product_upload(text, lists));
   // The lists that came with it will be published with it.
   Product rest = file.product;
   for (contracts::Liability& liability : rest.liabilities) {
@@ -374,18 +184,19 @@ Result<input::ProductFile> publishable_product(const ApiCall& call, BytesView te
   return file;
 }
 
-Result<CheckedProduct> check_product_file(const ApiCall& call) {
-  TRY(const Bytes text, api::base64_member(call.body, "file_base64"));
-  CheckedProduct out;
-  const auto file = publishable_product(call, text);
+Result<v1::CheckProduct::Out> check_product_file(const ApiCall& call,
+                                                 const v1::CheckProduct::In& in) {
+  TRY(const Bytes text, api::base64_bytes(in.file_base64, "file_base64"));
+  v1::CheckProduct::Out out;
+  const auto file = publishable_product(call, text, in.lists);
   if (!file) {
     out.errors.push_back({"file", file.error().context});
     return out;
   }
   out.content_base64 = crypto::base64_encode(contracts::encode_product(file->product));
   out.terms = terms_of(file->product);
-  if (!call.body.contains("bill_base64")) return out;
-  TRY(const Bytes bill, api::base64_member(call.body, "bill_base64"));
+  if (!in.bill_base64) return out;
+  TRY(const Bytes bill, api::base64_bytes(*in.bill_base64, "bill_base64"));
   if (const auto tried = try_bill(call, *file, bill, out); !tried) {
     out.errors.push_back({"bill", tried.error().context});
   }
@@ -396,37 +207,9 @@ Result<CheckedProduct> check_product_file(const ApiCall& call) {
 
 std::vector<ApiRoute> product_terms_routes() {
   return {
-      {.method = "GET",
-       .path = "/v1/products",
-       /// Each product has its newest 100 versions.
-       .summary = "The products of all insurers with their versions.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .parameters = {{"limit", Field::count}, {"after"}},
-       .in_upgrade_mode = true,
-       .answer = api::members_of<PublishedProducts>(),
-       .handler = api::answer(list_products)},
-      {.method = "POST",
-       .path = "/v1/products/check",
-       /// `lists` has each list file that the product names. `bill_base64` is a FHIR bundle of up
-       /// to 100 stays, computed for the first class and without a code map.
-       .summary = "Checks a product's file and tries it on a sample bill. Stores nothing.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .members = {required({"file_base64"}), pricing::lists_field(), {"bill_base64"}},
-       .answer = api::members_of<CheckedProduct>(),
-       .handler = api::answer(check_product_file)},
-      {.method = "GET",
-       .path = "/v1/products/*",
-       /// `terms.file` is the text of the product file. `curves` give the payout by expense for
-       /// each liability that pays expenses.
-       .summary = "The terms of a product with its payout curves.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .parameters = {{"version", Field::count}},
-       .in_upgrade_mode = true,
-       .answer = api::members_of<ShownProduct>(),
-       .handler = api::answer(show_product)},
+      v1::route<v1::ListProducts>(list_products),
+      v1::route<v1::CheckProduct>(check_product_file),
+      v1::route<v1::ShowProduct>(show_product),
   };
 }
 

@@ -13,6 +13,7 @@
 #include "contracts/parameters.h"
 #include "contracts/policies/state.h"
 #include "ledger/json.h"
+#include "node/consortium/governance/governance_api.h"
 #include "node/consortium/governance/network_card.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/store/tables.h"
@@ -21,17 +22,20 @@
 namespace baolian::node {
 namespace {
 
-using api::json;
 using contracts::NodeState;
 using contracts::ProposalState;
 namespace keys = contracts::keys;
 
 using Connected = std::function<std::set<InstitutionId>()>;
 
-json named(const Services& services, const std::vector<InstitutionId>& ids) {
-  json out = json::array();
+std::vector<std::string> named(const Services& services, const std::vector<InstitutionId>& ids) {
+  std::vector<std::string> out;
   for (const InstitutionId& id : ids) out.push_back(institution_name(services.state(), id));
   return out;
+}
+
+std::vector<std::string> kind_names(const std::vector<ledger::InstitutionKind>& kinds) {
+  return api::enum_list(kinds).get<std::vector<std::string>>();
 }
 
 /// Why an open proposal gets no more votes; empty: it still does. The state has no row of it,
@@ -44,36 +48,38 @@ std::string expired_because(const Services& services, const ProposalState& propo
   return has_other_voters ? "the validators have changed since" : "";
 }
 
-json proposal_json(const Services& services, const ProposalId& id, const ProposalState& proposal) {
+v1::ListedProposal shown_proposal(const Services& services, const ProposalId& id,
+                                  const ProposalState& proposal) {
   const std::string expired = expired_because(services, proposal);
-  return {{"proposal", id.hex()},
-          {"by", proposal.by.hex()},
-          {"by_name", institution_name(services.state(), proposal.by)},
-          {"reason", proposal.reason},
-          {"outcome", expired.empty() ? std::string(enum_name(proposal.outcome)) : "expired"},
-          {"expired_because", expired},
-          {"proposed_ms", proposal.proposed_at.value},
-          {"expires_ms", proposal.expires_at.value},
-          {"approvals", named(services, proposal.approvals)},
-          {"rejections", named(services, proposal.rejections)},
-          {"changes", ledger::to_json_form(proposal.changes)},
-          {"pseudonyms", ledger::to_json_form(proposal.pseudonyms)}};
+  return {.proposal = id,
+          .by = proposal.by,
+          .by_name = institution_name(services.state(), proposal.by),
+          .reason = proposal.reason,
+          .outcome = expired.empty() ? std::string(enum_name(proposal.outcome)) : "expired",
+          .expired_because = expired,
+          .proposed_ms = proposal.proposed_at,
+          .expires_ms = proposal.expires_at,
+          .approvals = named(services, proposal.approvals),
+          .rejections = named(services, proposal.rejections),
+          .changes = ledger::to_json_form(proposal.changes),
+          .pseudonyms = proposal.pseudonyms};
 }
 
-json nodes_json(const Services& services, const std::set<InstitutionId>& connected) {
-  json out = json::array();
+std::vector<v1::GovernedNode> shown_nodes(const Services& services,
+                                          const std::set<InstitutionId>& connected) {
+  std::vector<v1::GovernedNode> out;
   const PublicKey own = services.keys.consensus().public_key();
   for (const NodeState& one : contracts::read_nodes(services.genesis, services.state())) {
     const bool is_own = one.node.consensus_key == own;
     out.push_back(
-        {{"node", one.node.consensus_key.hex()},
-         {"institution", one.institution.hex()},
-         {"institution_name", institution_name(services.state(), one.institution)},
-         {"address", one.node.address},
-         {"duty", std::string(enum_name(one.duty))},
-         {"replaces", one.replaces ? one.replaces->hex() : ""},
-         {"connected", is_own || connected.contains(one.institution)},
-         {"protocol_version_max", services.readiness.protocol_version_max(one.institution)}});
+        {.node = one.node.consensus_key,
+         .institution = one.institution,
+         .institution_name = institution_name(services.state(), one.institution),
+         .address = one.node.address,
+         .duty = std::string(enum_name(one.duty)),
+         .replaces = one.replaces ? one.replaces->hex() : "",
+         .connected = is_own || connected.contains(one.institution),
+         .protocol_version_max = services.readiness.protocol_version_max(one.institution)});
   }
   return out;
 }
@@ -121,43 +127,43 @@ OpenWork open_work(const Services& services, const InstitutionId& insurer) {
   return out;
 }
 
-json institutions_json(const Services& services) {
-  json out = json::array();
+std::vector<v1::GovernedInstitution> shown_institutions(const Services& services) {
+  std::vector<v1::GovernedInstitution> out;
   for (const auto& id : contracts::institution_places(services.genesis, services.state())) {
     const auto known = contracts::find_institution(services.state(), id);
     if (!known) continue;
     const OpenWork work = open_work(services, id);
-    out.push_back(
-        {{"institution", id.hex()},
-         {"name", known->name},
-         {"kinds", api::enum_list(known->kinds)},
-         {"region", known->region},
-         {"standing", std::string(enum_name(contracts::standing_of(services.state(), id)))},
-         {"open_claims", work.claims},
-         {"waiting_letters", work.letters},
-         {"policies_in_force", work.policies}});
+    out.push_back({.institution = id,
+                   .name = known->name,
+                   .kinds = kind_names(known->kinds),
+                   .region = known->region,
+                   .standing = std::string(enum_name(contracts::standing_of(services.state(), id))),
+                   .open_claims = work.claims,
+                   .waiting_letters = work.letters,
+                   .policies_in_force = work.policies});
   }
   return out;
 }
 
-json evaluators_json(const ledger::StateReader& state) {
-  json out = json::array();
+std::vector<v1::ListedEvaluator> shown_evaluators(const ledger::StateReader& state) {
+  std::vector<v1::ListedEvaluator> out;
   const auto evaluators = contracts::find_evaluators(state).value_or(contracts::EvaluatorsState{});
   for (const InstitutionId& id : evaluators.places) {
-    out.push_back({{"institution", id.hex()}, {"name", institution_name(state, id)}});
+    out.push_back({.institution = id, .name = institution_name(state, id)});
   }
   return out;
 }
 
 /// All parameters of the epoch. Weights of operations have no name.
-json parameters_json(const crypto::EpochRecord& epoch) {
-  json out = json::array();
+std::vector<v1::EpochParameter> shown_parameters(const crypto::EpochRecord& epoch) {
+  std::vector<v1::EpochParameter> out;
   for (const crypto::Parameter& usual : contracts::default_parameters(epoch.protocol_version)) {
     const auto id = static_cast<contracts::ParameterId>(usual.id);
-    out.push_back({{"id", usual.id},
-                   {"name", is_enum_value<contracts::ParameterId>(usual.id) ? enum_name(id) : ""},
-                   {"value", contracts::parameter(epoch, id)},
-                   {"default", usual.value}});
+    out.push_back(
+        {.id = usual.id,
+         .name = std::string(is_enum_value<contracts::ParameterId>(usual.id) ? enum_name(id) : ""),
+         .value = contracts::parameter(epoch, id),
+         .default_ = usual.value});
   }
   return out;
 }
@@ -175,7 +181,7 @@ std::vector<InstitutionId> voters_of(const Services& services, const crypto::Epo
 
 /// The newest proposals of each institution, so that one cannot hide those of others or make the
 /// answer too large. Also those that can still pass with this institution's vote.
-void add_proposals(const Services& services, json& out) {
+void add_proposals(const Services& services, v1::ShowGovernance::Out& out) {
   constexpr std::size_t kOfInstitutionMax = 50;
   std::map<InstitutionId, std::set<std::pair<TimeMs, ProposalId>>> newest;
   std::set<ProposalId> shown;
@@ -199,41 +205,38 @@ void add_proposals(const Services& services, json& out) {
   }
   for (const ProposalId& id : shown) {
     const auto proposal = contracts::find_proposal(services.state(), id);
-    if (proposal) out["proposals"].push_back(proposal_json(services, id, *proposal));
+    if (proposal) out.proposals.push_back(shown_proposal(services, id, *proposal));
   }
-  out["proposals_left_out"] = count - shown.size();
+  out.proposals_left_out = count - shown.size();
 }
 
 /// Enough for a person to understand a vote: who may vote, what is proposed, who is connected.
-Result<std::string> overview(const Services& services, const Connected& connected) {
+Result<v1::ShowGovernance::Out> overview(const Services& services, const Connected& connected) {
   const ledger::Members members = services.members();
   const crypto::EpochRecord& epoch = members.epoch();
-  json out = {{"protocol_version", epoch.protocol_version},
-              {"epoch", epoch.epoch.value},
-              {"first_height", epoch.first_height.value},
-              {"consensus", std::string(enum_name(epoch.consensus_kind))},
-              {"validators", epoch.validators.size()},
-              {"nodes", nodes_json(services, connected())},
-              {"institutions", institutions_json(services)},
-              {"parameters", parameters_json(epoch)},
-              {"evaluators", evaluators_json(services.state())},
-              {"attestor_kinds",
-               api::enum_list(contracts::attestor_kinds(services.genesis, services.state()))},
-              {"proposals", json::array()},
-              {"voters", json::array()},
-              {"approvals_needed", 0}};
+  v1::ShowGovernance::Out out{
+      .protocol_version = epoch.protocol_version,
+      .epoch = epoch.epoch,
+      .first_height = epoch.first_height,
+      .consensus = std::string(enum_name(epoch.consensus_kind)),
+      .validators = epoch.validators.size(),
+      .nodes = shown_nodes(services, connected()),
+      .institutions = shown_institutions(services),
+      .parameters = shown_parameters(epoch),
+      .evaluators = shown_evaluators(services.state()),
+      .attestor_kinds = kind_names(contracts::attestor_kinds(services.genesis, services.state()))};
   const auto next = services.chain.epoch(epoch.epoch.next());
   if (next) {
-    out["next_epoch_height"] = next->first_height.value;
-    out["next_parameters"] = parameters_json(*next);
+    out.next_epoch_height = next->first_height;
+    out.next_parameters = shown_parameters(*next);
   }
   const std::vector<InstitutionId> voters = voters_of(services, epoch);
   std::size_t needed = 0;
   while (needed < voters.size() && !contracts::is_enough(epoch, needed, voters.size())) ++needed;
-  out["voters"] = named(services, voters);
-  out["approvals_needed"] = needed;
+  out.voters = named(services, voters);
+  out.approvals_needed = needed;
   add_proposals(services, out);
-  return out.dump();
+  return out;
 }
 
 /// The node's programs with their names in the keystore, also if that has replaced keys of them.
@@ -248,9 +251,10 @@ std::map<MemberId, std::string_view> own_programs(const Services& services) {
   return out;
 }
 
-Result<std::string> own_members(const Services& services) {
+Result<v1::ListMembers::Out> own_members(const ApiCall& call, const v1::NoInputs&) {
+  const Services& services = call.services;
   const std::map<MemberId, std::string_view> programs = own_programs(services);
-  json rows = json::array();
+  v1::ListMembers::Out out;
   const Bytes prefix = keys::member_ids(services.self);
   ledger::for_each_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
     const auto key = decode<contracts::MemberKey>(row.value);
@@ -259,21 +263,22 @@ Result<std::string> own_members(const Services& services) {
     ASSERT(state.has_value());
     const ledger::Member& member = state->member;
     const auto program = programs.find(member.id);
-    rows.push_back({{"member", member.id.hex()},
-                    {"kind", std::string(enum_name(member.kind))},
-                    {"key", member.signing_key.hex()},
-                    {"roles", api::enum_list(member.roles)},
-                    {"software", member.software},
-                    {"name", or_throw(services.store.get(kMemberNames, member.id)).value_or("")},
-                    {"valid_from_ms", member.valid_from.value},
-                    {"valid_to_ms", member.valid_to.value},
-                    {"valid", state->is_valid_at(services.clock())},
-                    {"program", program == programs.end() ? "" : program->second}});
+    out.members.push_back(
+        {.member = member.id,
+         .kind = std::string(enum_name(member.kind)),
+         .key = member.signing_key,
+         .roles = member.roles,
+         .software = member.software,
+         .name = or_throw(services.store.get(kMemberNames, member.id)).value_or(""),
+         .valid_from_ms = member.valid_from,
+         .valid_to_ms = member.valid_to,
+         .valid = state->is_valid_at(services.clock()),
+         .program = std::string(program == programs.end() ? "" : program->second)});
   });
-  return json{{"members", std::move(rows)}}.dump();
+  return out;
 }
 
-Result<std::string> show_network_card(const ApiCall& call) {
+Result<std::string> show_network_card(const ApiCall& call, const v1::NoInputs&) {
   TRY(const NetworkCard card, make_network_card(call.services.chain, call.services.submitter));
   return network_card_to_json(card);
 }
@@ -282,44 +287,11 @@ Result<std::string> show_network_card(const ApiCall& call) {
 
 std::vector<ApiRoute> governance_routes(const Services& services, Connected connected) {
   return {
-      {.method = "GET",
-       .path = "/v1/governance",
-       .summary = "Proposals, votes and the nodes of the network.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .in_upgrade_mode = true,
-       .answer =
-           "protocol_version:int epoch:int first_height:int consensus validators:int nodes:[{node "
-           "institution institution_name address duty replaces connected:bool "
-           "protocol_version_max:int}] institutions:[{institution name kinds:[text] region "
-           "standing open_claims:int waiting_letters:int policies_in_force:int}] "
-           "parameters:[Parameter={id:int name value:int default:int}] proposals:[{proposal by "
-           "by_name reason outcome expired_because proposed_ms:int expires_ms:int approvals:[text] "
-           "rejections:[text] changes:object pseudonyms:{evaluators:[text] new_keys:bool}}] "
-           "evaluators:[{institution name}] attestor_kinds:[text] proposals_left_out:int "
-           "voters:[text] "
-           "approvals_needed:int next_epoch_height?:int next_parameters?:[Parameter]",
-       .handler = [&services, connected](const ApiCall&) { return overview(services, connected); }},
-      {.method = "GET",
-       .path = "/v1/members",
-       /// `program` is the member's name in the node's keystore, or empty. `name` is empty if none
-       /// was given.
-       .summary = "The members of this institution.",
-       .roles = {Role::system_admin, Role::security_admin, Role::audit_admin, Role::compliance,
-                 Role::auditor},
-       .retry = Retry::runs_again,
-       .in_upgrade_mode = true,
-       .answer = "members:[Member={member kind key roles:[Role] software name valid_from_ms:int "
-                 "valid_to_ms:int valid:bool program}]",
-       .handler = [](const ApiCall& call) { return own_members(call.services); }},
-      {.method = "GET",
-       .path = "/v1/network/card",
-       .summary = "The present nodes with proofs, for a node that joins.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .in_upgrade_mode = true,
-       .answer = "*:any",
-       .handler = show_network_card},
+      v1::route<v1::ShowGovernance>([&services, connected](const ApiCall&, const v1::NoInputs&) {
+        return overview(services, connected);
+      }),
+      v1::route<v1::ListMembers>(own_members),
+      v1::route<v1::ShowNetworkCard>(show_network_card),
   };
 }
 

@@ -20,7 +20,6 @@
 
 namespace baolian::node {
 
-using api::json;
 using contracts::PoliciesEnrol;
 
 namespace {
@@ -77,7 +76,7 @@ Result<std::map<std::string, std::string>> read_codes_of_persons(
   if (!in.codes) return out;
   for (const v1::CodeInput& item : *in.codes) {
     TRY(const std::string person, v1::known_number_of(services, item.person));
-    auto code = api::read_one_time_code(json::object({{"code", item.code.value_or("")}}));
+    auto code = api::read_one_time_code(item.code.value_or(""));
     if (!code) {
       return api::bad_body("code " + std::to_string(out.size() + 1) + ": " + code.error().context);
     }

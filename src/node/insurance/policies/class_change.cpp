@@ -160,8 +160,7 @@ Result<v1::ChangeClass::Out> change_class(const ApiCall& call, const v1::ChangeC
   TRY(require_policy_life(services));
   TRY(const PolicyId id, api::id_from<PolicyId>(in.policy, "'policy'"));
   TRY(const std::uint32_t from_day, v1::day_of(in.from, "from"));
-  TRY(const std::string code,
-      api::read_one_time_code(api::json::object({{"code", in.consent_code}})));
+  TRY(const std::string code, api::read_one_time_code(in.consent_code));
   TRY(const ClassChange change, read_class_change(call, id, in.premium_class, from_day));
   v1::ChangeClass::Out out;
   for (const contracts::ProductClass& one : change.terms.classes) {

@@ -68,7 +68,7 @@ Result<EndRequest> read_end(const ApiCall& call, const v1::EndPolicies::In& in) 
   if (enum_name(out.reason).size() + 1 + out.paper.size() > ConsentForm::kReferenceBytesMax) {
     return api::bad_body("'form' is too long");
   }
-  TRY(out.code, api::read_one_time_code(api::json::object({{"code", in.code}})));
+  TRY(out.code, api::read_one_time_code(in.code));
   out.person_signs = in.person_signs;
   out.officer_signs = in.officer_signs;
   out.takes_all = in.all;
@@ -277,7 +277,8 @@ Result<v1::EndPolicies::Out> write_end(const ApiCall& call, const RequestId& id,
     TRY(action.log_form(evidence.forms.front(), end.person_signs));
     if (end.person_signs) {
       v1::EndPolicies::Out out = end_answer(unwritten_change(choice));
-      api::read_json(api::to_sign(call, operation), out.for_person);
+      const v1::WrittenOrToSign asked = api::to_sign(call, operation);
+      out.for_person = v1::ForPerson{asked.request_id, *asked.to_sign};
       return out;
     }
     TRY(operation.cosignatures.emplace_back(),

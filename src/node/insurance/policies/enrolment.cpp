@@ -67,7 +67,7 @@ class EnrolLineReader {
     out.note = {LineCode::wrong_birth};
     TRY(const std::optional<std::int32_t> birth, read_birth(item, row.person));
     out.note = {LineCode::unreadable};
-    TRY(out.own.code, read_one_time_code(v1::object_with("code", item.code)));
+    TRY(out.own.code, read_one_time_code(item.code.value_or("")));
     TRY(out.reference, form_reference(v1::object_with("form", item.form)));
     row.holder = holder_;
     row.county = input::printable(item.county);
@@ -102,7 +102,7 @@ class EnrolLineReader {
 
   Result<void> take_guardian(const v1::EnrolLineInput& item, Read& out) const {
     TRY(const auto guardian,
-        read_guardian(services_, v1::object_with("guardian", item.guardian), out.own.row.person));
+        read_guardian(services_, item.guardian.value_or(""), out.own.row.person));
     if (!guardian) return ok();
     out.own.row.guardian = *guardian;
     out.reference = guardian_reference(*guardian, out.reference);
@@ -291,7 +291,9 @@ Result<Written<contracts::PoliciesEnrol>> write_enrolment(const ApiCall& call, c
 
 /// The response if no line is left, so that nothing was written.
 v1::Enrol::Out nobody_enrolled(const Services& services) {
-  return {.height = services.chain.certified_height(), .attested = true, .lines = json::array()};
+  return {.height = services.chain.certified_height(),
+          .attested = true,
+          .lines = std::vector<v1::AttestedPolicy>()};
 }
 
 /// Has the consents of written policies confirmed, if `forms` is given, and makes the response.
@@ -313,7 +315,7 @@ v1::Enrol::Out confirm_enrolled(const ApiCall& call,
         note_states(call.services, content,
                     call.node.attestation.confirm(shown_enrolment(content, *forms, codes),
                                                   written.outcome.height));
-    out.lines = answer_json(states.lines);
+    out.lines = states.lines;
     out.attested = states.attested;
   }
   return out;
@@ -440,7 +442,7 @@ std::vector<std::string> EnrolmentRequest::codes() const {
 Result<std::vector<std::string>> read_line_codes(const v1::EnrolmentInput& in) {
   std::vector<std::string> out;
   for (const v1::EnrolLineInput& item : in.lines) {
-    auto code = read_one_time_code(v1::object_with("code", item.code));
+    auto code = read_one_time_code(item.code.value_or(""));
     if (!code) {
       return bad_body("line " + std::to_string(out.size() + 1) + ": " + code.error().context);
     }
@@ -457,8 +459,8 @@ Result<EnrolmentRequest> read_enrolment(const ApiCall& call, const v1::Enrolment
   out.content.product = product.id;
   out.content.product_version = product.version;
   out.is_new_policy_year = in.choices.new_policy_year;
-  const json limits = {
-      {"purposes", in.purposes}, {"classes", in.classes}, {"level_max", in.level_max.value_or(3)}};
+  const v1::ScopeInput limits{
+      .purposes = in.purposes, .classes = in.classes, .level_max = in.level_max};
   TRY(read_limits(limits, out.content.purposes, out.content.classes, out.content.level_ceiling));
   out.content.automatic = contracts::AutomaticReading::allowed;
   out.content.text_version = 1;

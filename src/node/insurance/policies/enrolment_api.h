@@ -74,34 +74,20 @@ struct Enrol {
   RECORD(In,
       (Inline<EnrolmentInput>, enrolment, ""),
       (bool, refuse_lines, "for a list: leaves out bad lines and enrols the others"));
-  struct Out {
-    std::optional<WriteReceipt> written = {};
-    Height height = {};
-    std::uint64_t certified_ms = 0;
-    bool attested = false;
-    std::uint64_t skipped_enrolled = 0;
-    EnrolledIds ids = {};
-    nlohmann::json lines = nullptr;
-    std::uint64_t pending = 0;
-    std::optional<std::vector<RefusedPerson>> refused = {};
-    std::optional<std::vector<std::uint64_t>> skipped = {};
-    std::optional<std::uint64_t> skipped_without_consent = {};
-
-    FIELDS(Out){
-        INLINE_FIELDS(written),
-        FIELD(height, "of its block; the newest one if nobody was enrolled"),
-        FIELD(certified_ms, "how long the request took"),
-        FIELD(attested, "all consents are confirmed"),
-        FIELD(skipped_enrolled, "persons who had such a policy or are listed twice"),
-        INLINE_FIELDS(ids),
-        OMITTED_JSON(lines, "[EnrolmentLine]", "the attestor's answer for each policy"),
-        FIELD(pending, "policies that wait for the bureau's debit"),
-        OMITTED_FIELD(refused, "with `refuse_lines`: the bad lines"),
-        OMITTED_FIELD(skipped, "with `refuse_lines`: the places of the skipped persons, from 1"),
-        OMITTED_FIELD(skipped_without_consent,
-                      "with `refuse_lines`: those whose consent has no effect"),
-    };
-  };
+  RECORD(Out,
+      (Inline<std::optional<WriteReceipt>>, written, ""),
+      (Height, height, "of its block; the newest one if nobody was enrolled"),
+      (std::uint64_t, certified_ms, "how long the request took"),
+      (bool, attested, "all consents are confirmed"),
+      (std::uint64_t, skipped_enrolled, "persons who had such a policy or are listed twice"),
+      (Inline<EnrolledIds>, ids, ""),
+      (Omitted<std::vector<EnrolmentLine>>, lines, "the attestor's answer for each policy"),
+      (std::uint64_t, pending, "policies that wait for the bureau's debit"),
+      (Omitted<std::vector<RefusedPerson>>, refused, "with `refuse_lines`: the bad lines"),
+      (Omitted<std::vector<std::uint64_t>>, skipped,
+       "with `refuse_lines`: the places of the skipped persons, from 1"),
+      (Omitted<std::uint64_t>, skipped_without_consent,
+       "with `refuse_lines`: those whose consent has no effect"));
 };
 
 struct PreparePastCover {

@@ -247,17 +247,10 @@ struct ConfirmPolicies {
       (std::vector<std::string>, policies, "at most 1,000 ids; default: all with an open consent"),
       (std::optional<std::vector<CodeInput>>, codes, "that persons have given"),
       (std::string, after, "`next` of the page before"));
-  struct Out {
-    std::vector<AttestedPolicy> lines = {};
-    std::uint64_t confirmed = 0;
-    std::optional<std::string> next = {};
-
-    FIELDS(Out){
-        SHAPED_FIELD(lines, "[EnrolmentLine]", "one for each policy"),
-        FIELD(confirmed, "how many of them"),
-        FIELD(next, kAnyLength, "`after` of the next page; null at the end"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<EnrolmentLine>, lines, "one for each policy"),
+      (std::uint64_t, confirmed, "how many of them"),
+      (std::optional<std::string>, next, "`after` of the next page; null at the end"));
 };
 
 struct CheckPastCover {

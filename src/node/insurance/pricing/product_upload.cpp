@@ -15,11 +15,12 @@ namespace {
 constexpr std::size_t kUploadedListsMax = 32;
 
 /// A browser tells only the last part of a file's name.
-Result<input::ListFile> uploaded_list(const nlohmann::json& lists, const std::string& name) {
-  for (const nlohmann::json& one : lists) {
-    const std::string given = api::text_or(one, "name", "");
+Result<input::ListFile> uploaded_list(const std::vector<v1::UploadedFile>& lists,
+                                      const std::string& name) {
+  for (const v1::UploadedFile& one : lists) {
+    const std::string given = one.name.value_or("");
     if (given != name && given != std::filesystem::path(name).filename().string()) continue;
-    TRY(const Bytes file, api::base64_member(one, "file_base64"));
+    TRY(const Bytes file, uploaded_bytes(one.file_base64));
     return fhir::with_place(name, input::read_list_json(as_text(file)));
   }
   return api::bad_body("the product names the list file " + name + "; send it too");
@@ -36,10 +37,13 @@ Result<input::ListFile> newest_published_list(const ApiCall& call, const Catalog
 
 }  // namespace
 
-Field lists_field() { return {"lists", Field::objects, {{"name"}, {"file_base64"}}}; }
+Result<Bytes> uploaded_bytes(const std::optional<std::string_view>& file_base64) {
+  if (!file_base64) return api::bad_body("'file_base64' must be a text");
+  return api::base64_bytes(*file_base64, "file_base64");
+}
 
-Result<input::ProductFile> read_product_upload(BytesView file, const nlohmann::json& object) {
-  const nlohmann::json& lists = api::list_member(object, "lists");
+Result<input::ProductFile> read_product_upload(BytesView file,
+                                               const std::vector<v1::UploadedFile>& lists) {
   if (lists.size() > kUploadedListsMax) return api::bad_body("'lists' has more than 32 files");
   return input::read_product_with(
       as_text(file), [&](const std::string& name) { return uploaded_list(lists, name); });

@@ -1,19 +1,18 @@
 /// A product's file and its lists as members of a request.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "formats/input/product_file.h"
-#include "node/runtime/api/api_route.h"
+#include "node/insurance/pricing/uploaded_file.h"
 
 namespace baolian::node::pricing {
 
-/// The member `lists`.
-Field lists_field();
+/// Returns: Errc::bad_argument if the member is missing or not base64.
+Result<Bytes> uploaded_bytes(const std::optional<std::string_view>& file_base64);
 
-/// Takes the lists from `object`, never from a file of this computer.
+/// Takes the lists from the request, never from a file of this computer.
 /// Returns: errors of input::read_product_file().
-Result<input::ProductFile> read_product_upload(BytesView file, const nlohmann::json& object);
+Result<input::ProductFile> read_product_upload(BytesView file,
+                                               const std::vector<v1::UploadedFile>& lists);
 
 /// The uploaded lists, and the newest published versions of those that the product names by id.
 /// Returns: Errc::not_found for a list that this node does not have.

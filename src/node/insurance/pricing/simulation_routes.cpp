@@ -8,7 +8,7 @@
 #include "node/insurance/pricing/bill_reader.h"
 #include "node/insurance/pricing/product_upload.h"
 #include "node/insurance/pricing/simulation.h"
-#include "node/runtime/api/api_answer.h"
+#include "node/insurance/pricing/simulation_api.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/scheduling/freed_memory.h"
 
@@ -23,48 +23,40 @@ constexpr std::size_t kUploadedNameBytesMax = 1024;
 constexpr std::size_t kUploadedBillsMax = 100'000;
 constexpr std::size_t kSimulatedDecisionsMax = 400'000;
 
-Result<Plan> requested_plan(const ApiCall& call) {
-  const nlohmann::json& products = api::list_member(call.body, "products");
-  if (products.empty() || products.size() > kUploadedProductsMax) {
+Result<Plan> requested_plan(const ApiCall& call, const v1::SimulateProducts::In& in) {
+  if (in.products.empty() || in.products.size() > kUploadedProductsMax) {
     return api::bad_body("'products' must have one or two products");
   }
   std::vector<Design> designs;
-  for (const nlohmann::json& one : products) {
+  for (const v1::SimulateProducts::Upload& one : in.products) {
     const std::string place = "products[" + std::to_string(designs.size()) + "]";
-    TRY(const Bytes text, fhir::with_place(place, api::base64_member(one, "file_base64")));
-    TRY(const input::ProductFile file, fhir::with_place(place, read_product_upload(text, one)));
+    TRY(const Bytes text, fhir::with_place(place, uploaded_bytes(one.file_base64)));
+    TRY(const input::ProductFile file,
+        fhir::with_place(place, read_product_upload(text, one.lists)));
     TRY(auto lists, fhir::with_place(place, lists_of_upload(call, file)));
     designs.push_back({file.product, std::move(lists)});
   }
-  PlanTexts texts{api::text_or(call.body, "insured", ""),
-                  api::text_or(call.body, "weight", ""),
-                  api::text_or(call.body, "growth", ""),
-                  {}};
-  for (const nlohmann::json& one : api::list_member(call.body, "changes")) {
-    texts.changes.push_back(one.get<std::string>());
-  }
-  return make_plan(std::move(designs), texts);
+  return make_plan(std::move(designs), {in.insured, in.weight, in.growth, in.changes});
 }
 
-Result<Bills> uploaded_bills(const ApiCall& call, const Plan& plan) {
+Result<Bills> uploaded_bills(const ApiCall& call, const v1::SimulateProducts::In& in,
+                             const Plan& plan) {
   const contracts::Product& product = plan.designs.front().product;
   const ledger::Genesis& genesis = call.services.genesis;
   BillReader reader({.person_id_systems = genesis.person_id_systems,
                      .currency = product.currency,
                      .minor_digits = product.minor_digits,
                      .utc_offset_minutes = genesis.utc_offset_minutes},
-                    Workers(),
-                    {api::text_or(call.body, "columns", ""), api::text_or(call.body, "rows", ""),
-                     api::text_or(call.body, "sheet", ""), api::text_or(call.body, "encoding", "")},
+                    Workers(), {in.table.columns, in.table.rows, in.table.sheet, in.table.encoding},
                     std::min(kUploadedBillsMax, kSimulatedDecisionsMax / plan.designs.size()));
-  const nlohmann::json& files = api::list_member(call.body, "bills");
   std::size_t bytes = 0;
-  for (const nlohmann::json& one : files) {
-    TRY(const std::string name, api::text(one, "name"));
+  for (const v1::UploadedFile& one : in.bills) {
+    if (!one.name) return api::bad_body("'name' must be a text");
+    const std::string& name = *one.name;
     if (name.size() > kUploadedNameBytesMax) return api::bad_body("a file's 'name' is too long");
-    TRY(const Bytes file, api::base64_member(one, "file_base64"));
+    TRY(const Bytes file, uploaded_bytes(one.file_base64));
     bytes += file.size();
-    if (files.size() > kUploadedFilesMax || bytes > kUploadedBytesMax) {
+    if (in.bills.size() > kUploadedFilesMax || bytes > kUploadedBytesMax) {
       return fail(Errc::limit_exceeded,
                   "a node takes at most 1,000 files and 16 MiB of bills; use the command baolian "
                   "product simulate");
@@ -74,10 +66,10 @@ Result<Bills> uploaded_bills(const ApiCall& call, const Plan& plan) {
   return std::move(reader).finish();
 }
 
-Result<Report> simulate_upload(const ApiCall& call) {
-  TRY(const Plan plan, requested_plan(call));
+Result<Report> simulate_upload(const ApiCall& call, const v1::SimulateProducts::In& in) {
+  TRY(const Plan plan, requested_plan(call, in));
   return_freed_memory(call.http.body.size());
-  TRY(const Bills bills, uploaded_bills(call, plan));
+  TRY(const Bills bills, uploaded_bills(call, in, plan));
   return simulate(plan, bills, Workers());
 }
 
@@ -85,31 +77,16 @@ Result<Report> simulate_upload(const ApiCall& call) {
 
 std::vector<ApiRoute> simulation_routes() {
   const auto running = std::make_shared<std::mutex>();
-  const auto handler = [running](const ApiCall& call) -> Result<Report> {
+  const auto handler = [running](const ApiCall& call,
+                                 const v1::SimulateProducts::In& in) -> Result<Report> {
     if (!api::is_own_kind(call.services, ledger::InstitutionKind::insurer)) {
       return fail(Errc::not_authorized, "only an insurer's node simulates products");
     }
     const std::unique_lock lock(*running, std::try_to_lock);
     if (!lock) return fail(Errc::busy, "this node is running another simulation");
-    return simulate_upload(call);
+    return simulate_upload(call, in);
   };
-  return {{.method = "POST",
-           .path = "/v1/products/simulate",
-           .summary = "What one or two products would pay for a set of bills. Stores nothing.",
-           .roles = kAnyMember,
-           .retry = Retry::runs_again,
-           .members = {required({"products", Field::objects, {{"file_base64"}, lists_field()}}),
-                       required({"bills", Field::objects, {{"name"}, {"file_base64"}}}),
-                       {"columns"},
-                       {"rows"},
-                       {"sheet"},
-                       {"encoding"},
-                       {"insured"},
-                       {"weight"},
-                       {"growth"},
-                       {"changes", Field::texts}},
-           .answer = api::members_of<Report>(),
-           .handler = api::answer(handler)}};
+  return {v1::route<v1::SimulateProducts>(handler)};
 }
 
 }  // namespace baolian::node::pricing

@@ -14,13 +14,13 @@
 #include "node/claims/common/public_contents.h"
 #include "node/claims/common/publishable.h"
 #include "node/claims/common/term_facts.h"
+#include "node/insurance/products/products_api.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 
 namespace baolian::node {
 
-using api::json;
 namespace keys = contracts::keys;
 
 namespace {
@@ -69,6 +69,13 @@ Result<std::vector<contracts::Sharer>> sharers_of(const Services& services,
   return out;
 }
 
+/// `fallback` if the input is missing or empty.
+template <typename Id>
+Result<Id> given_id_or(const std::optional<std::string>& hex, const char* name,
+                       const Id& fallback) {
+  return api::id_or(v1::object_with(name, hex), name, fallback);
+}
+
 struct Publication {
   Bytes bytes;
   contracts::Product product;
@@ -77,16 +84,18 @@ struct Publication {
 
 /// A sharer's node derives the registration from the content as the lead insurer's does, so a
 /// signature fits only the terms that its signer saw.
-Result<Publication> read_publication(const ApiCall& call, const InstitutionId& lead) {
+Result<Publication> read_publication(const ApiCall& call, std::string_view content_base64,
+                                     const v1::PublicationChoices& choices,
+                                     const InstitutionId& lead) {
   Publication out;
-  TRY(out.bytes, api::base64_member(call.body, "content_base64"));
+  TRY(out.bytes, api::base64_bytes(content_base64, "content_base64"));
   TRY(out.product, contracts::decode_product(out.bytes));
   const contracts::Product& product = out.product;
   TRY(contracts::check_product(product));
   TRY(check_fits_chain(call.services, product));
   contracts::ProductRegister& content = out.registration;
-  TRY(content.product, api::id_or(call.body, "product", crypto::random_id<ProductId>()));
-  TRY(const std::uint64_t version, api::number_or(call.body, "version", 1, 1, UINT32_MAX));
+  TRY(content.product, given_id_or(choices.product, "product", crypto::random_id<ProductId>()));
+  TRY(const std::uint64_t version, v1::number_or(choices.version, "version", 1, 1, UINT32_MAX));
   content.product_version = static_cast<std::uint32_t>(version);
   content.insurer = lead;
   // The chain's copy of these fields must match the product's content.
@@ -104,8 +113,6 @@ Result<Publication> read_publication(const ApiCall& call, const InstitutionId& l
 /// The first publisher of a list owns its id, and each later version changes the cover of existing
 /// policies.
 Result<void> check_list_keepers(const ApiCall& call, const Publication& publication) {
-  TRY(const bool is_allowed, api::flag_or(call.body, "foreign_lists", false));
-  if (is_allowed) return ok();
   const ledger::StateReader& state = call.services.state();
   for (const CatalogId& id : publication.product.lists()) {
     const auto first = ledger::read_as<contracts::CatalogState>(state, keys::catalog(id, 1));
@@ -127,10 +134,9 @@ Result<void> check_list_keepers(const ApiCall& call, const Publication& publicat
 
 /// Two policies in a row share a stay rightly only if they look at the same day of it.
 Result<void> check_cover_basis(const ApiCall& call, const contracts::ProductRegister& next) {
-  TRY(const bool is_allowed, api::flag_or(call.body, "change_cover_basis", false));
   const auto earlier =
       contracts::find_product(call.services.state(), next.product, next.product_version - 1);
-  if (is_allowed || !earlier || earlier->cover_basis == next.cover_basis) return ok();
+  if (!earlier || earlier->cover_basis == next.cover_basis) return ok();
   return fail(Errc::bad_argument,
               "cover_basis: version " + std::to_string(next.product_version - 1) + " has '" +
                   std::string(enum_name(earlier->cover_basis)) + "', and this one has '" +
@@ -140,9 +146,11 @@ Result<void> check_cover_basis(const ApiCall& call, const contracts::ProductRegi
                   "('change_cover_basis' in a request)");
 }
 
-Result<void> check_terms_chosen(const ApiCall& call, const Publication& publication) {
-  TRY(check_list_keepers(call, publication));
-  return check_cover_basis(call, publication.registration);
+Result<void> check_terms_chosen(const ApiCall& call, const Publication& publication,
+                                const v1::PublicationChoices& choices) {
+  if (!choices.foreign_lists) TRY(check_list_keepers(call, publication));
+  if (!choices.change_cover_basis) TRY(check_cover_basis(call, publication.registration));
+  return ok();
 }
 
 /// The chain would refuse it too, but without naming the sharer.
@@ -166,13 +174,15 @@ Result<void> check_sharers_signed(const Services& services,
 }
 
 /// Holds `publishing` from the check of the product until the chain has it.
-Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call) {
+Result<v1::PublishProduct::Out> publish_product(std::mutex& publishing, const ApiCall& call,
+                                                const v1::PublishProduct::In& in) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const Publication publication, read_publication(call, call.services.self));
+  TRY(const Publication publication,
+      read_publication(call, in.content_base64.value_or(""), in.choices, call.services.self));
   const contracts::ProductRegister& content = publication.registration;
   ledger::Operation operation = contracts::make_operation(content, id);
-  TRY(operation.cosignatures, api::read_cosignatures(api::list_member(call.body, "cosignatures")));
+  TRY(operation.cosignatures, api::read_cosignatures(api::json(in.cosignatures)));
   if (operation.cosignatures.size() > content.sharers.size()) {
     return api::bad_body("'cosignatures' has one signature of each sharer, and no other");
   }
@@ -182,77 +192,74 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call)
     TRY(check_sharers_signed(call.services, content, operation.cosignatures));
     TRY(check_published_once(call.services, content));
     // A shared product is checked before its sharers sign.
-    if (content.sharers.empty()) TRY(check_terms_chosen(call, publication));
+    if (content.sharers.empty()) TRY(check_terms_chosen(call, publication, in.choices));
     TRY(call.node.contents.put(publication.bytes));
     TRY(OperationOutcome outcome, api::send(call.services, std::move(operation)));
     written = {std::move(outcome), content, /*repeated=*/false};
   }
-  json out = api::write_fields(*written, watch.ms());
-  out["product"] = written->content.product.hex();
-  out["version"] = written->content.product_version;
-  out["content"] = written->content.content.hex();
-  return out.dump();
+  return v1::PublishProduct::Out{.written = api::receipt_of(*written, watch.ms()),
+                                 .product = written->content.product,
+                                 .version = written->content.product_version,
+                                 .content = written->content.content};
 }
 
-Result<std::string> show_registration(const ApiCall& call) {
+Result<v1::ShowRegistration::Out> show_registration(const ApiCall& call,
+                                                    const v1::ShowRegistration::In& in) {
   const Services& services = call.services;
-  TRY(const InstitutionId lead, api::id_or(call.body, "institution", services.self));
-  TRY(const Publication publication, read_publication(call, lead));
+  TRY(const InstitutionId lead, given_id_or(in.institution, "institution", services.self));
+  TRY(const Publication publication, read_publication(call, in.content_base64, in.choices, lead));
   const contracts::ProductRegister& content = publication.registration;
   if (content.sharers.empty()) return api::bad_body("the product has no sharers: nobody signs it");
   if (lead == services.self) TRY(check_published_once(services, content));
-  if (!call.body.contains("institution")) TRY(check_terms_chosen(call, publication));
-  json sharers = json::array();
-  json own_share;
+  if (!in.institution) TRY(check_terms_chosen(call, publication, in.choices));
+  std::vector<v1::ShowRegistration::Sharer> sharers;
+  std::optional<std::uint32_t> own_share;
   for (const contracts::Sharer& one : content.sharers) {
-    sharers.push_back({{"institution", one.institution.hex()},
-                       {"name", institution_name(services.state(), one.institution)},
-                       {"share", one.share}});
+    sharers.push_back(
+        {one.institution, institution_name(services.state(), one.institution), one.share});
     if (one.institution == services.self) own_share = one.share;
   }
-  if (own_share.is_null() && lead != services.self) {
+  if (!own_share && lead != services.self) {
     return api::bad_body("this institution is no sharer of the product");
   }
   const bool is_officer = call.member.has(Role::data_officer) || call.member.has(Role::compliance);
-  const contracts::BothLanguages& name = publication.product.name;
-  return json{{"institution", lead.hex()},
-              {"institution_name", institution_name(services.state(), lead)},
-              {"product", content.product.hex()},
-              {"version", content.product_version},
-              {"content", content.content.hex()},
-              {"name", {{"zh", name.zh}, {"en", name.en}}},
-              {"terms", input::write_product_json(publication.product)},
-              {"sharers", sharers},
-              {"own_share", own_share},
-              {"may_sign", is_officer && !own_share.is_null()},
-              {"registration_base64", crypto::base64_encode(encode(content))},
-              {"signature_ms", kSharerSignatureMs}}
-      .dump();
+  return v1::ShowRegistration::Out{.institution = lead,
+                                   .institution_name = institution_name(services.state(), lead),
+                                   .product = content.product,
+                                   .version = content.product_version,
+                                   .content = content.content,
+                                   .name = publication.product.name,
+                                   .terms = input::write_product_json(publication.product),
+                                   .sharers = std::move(sharers),
+                                   .own_share = own_share,
+                                   .may_sign = is_officer && own_share.has_value(),
+                                   .registration_base64 = crypto::base64_encode(encode(content)),
+                                   .signature_ms = kSharerSignatureMs};
 }
 
-Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishing,
-                                     const ApiCall& call) {
+Result<v1::PublishProduct::Out> register_product(const std::shared_ptr<std::mutex>& publishing,
+                                                 const ApiCall& call,
+                                                 const v1::PublishProduct::In& in) {
   const Stopwatch watch;
-  if (call.body.contains("content_base64")) return publish_product(*publishing, call);
+  if (in.content_base64) return publish_product(*publishing, call, in);
   contracts::ProductRegister content;
   content.product = crypto::random_id<ProductId>();
   content.insurer = call.services.self;
-  TRY(content.cover_basis, api::one_of<contracts::CoverBasis>(
-                               api::text_or(call.body, "cover_basis", "discharge"), "cover_basis"));
-  TRY(const bool per_claim, api::flag_or(call.body, "per_claim_authorization", false));
-  content.authorization = per_claim ? contracts::ClaimAuthorization::per_claim
-                                    : contracts::ClaimAuthorization::standing;
-  TRY(const std::uint64_t rank, api::number_or(call.body, "payer_rank", 10, 0, 1000));
+  TRY(content.cover_basis,
+      api::one_of<contracts::CoverBasis>(in.cover_basis.value_or("discharge"), "cover_basis"));
+  content.authorization = in.per_claim_authorization ? contracts::ClaimAuthorization::per_claim
+                                                     : contracts::ClaimAuthorization::standing;
+  TRY(const std::uint64_t rank, v1::number_or(in.payer_rank, "payer_rank", 10, 0, 1000));
   content.payer_rank = static_cast<std::uint16_t>(rank);
   TRY(content.premium_sources,
-      api::enum_set<contracts::PremiumSource>(call.body, "premium_sources"));
-  TRY(content.from_day, api::civil_day_or(call.body, "from", std::nullopt));
-  TRY(content.to_day, api::civil_day_or(call.body, "to", std::nullopt));
+      api::enum_set<contracts::PremiumSource>(
+          api::json::object({{"premium_sources", in.premium_sources}}), "premium_sources"));
+  TRY(content.from_day, v1::day_of(in.from, "from"));
+  TRY(content.to_day, v1::day_of(in.to, "to"));
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const auto written, api::write_once(call.services, content, id));
-  json out = api::write_fields(written, watch.ms());
-  out["product"] = written.content.product.hex();
-  return out.dump();
+  return v1::PublishProduct::Out{.written = api::receipt_of(written, watch.ms()),
+                                 .product = written.content.product};
 }
 
 /// An adjuster publishes products, and so their new lists. A later version changes the cover of
@@ -270,12 +277,13 @@ Result<void> check_publisher(const ApiCall& call, const contracts::CatalogPublis
 
 /// Without a version, a list gets the next one, or the newest one if that has the same content.
 Result<contracts::CatalogPublish> list_to_publish(const ApiCall& call,
+                                                  const std::optional<std::string>& catalog,
                                                   const contracts::CodeList& list) {
   TRY(contracts::check_list(list));
   contracts::CatalogPublish out;
   out.kind = list.kind;
   out.content = contracts::list_content_hash(list);
-  TRY(out.catalog, api::id_member<CatalogId>(call.body, "catalog"));
+  TRY(out.catalog, api::id_member<CatalogId>(v1::object_with("catalog", catalog), "catalog"));
   const auto versions = catalog_versions(call.services.state(), out.catalog);
   if (!versions.empty() && versions.back().publisher != call.services.self) {
     return fail(Errc::not_authorized,
@@ -288,143 +296,83 @@ Result<contracts::CatalogPublish> list_to_publish(const ApiCall& call,
   return out;
 }
 
-Result<contracts::CatalogPublish> catalog_to_publish(const ApiCall& call, BytesView bytes) {
-  if (const auto list = decode<contracts::CodeList>(bytes)) return list_to_publish(call, *list);
+Result<contracts::CatalogPublish> catalog_to_publish(const ApiCall& call,
+                                                     const std::optional<std::string>& catalog,
+                                                     BytesView bytes) {
+  if (const auto list = decode<contracts::CodeList>(bytes))
+    return list_to_publish(call, catalog, *list);
   TRY(const contracts::CodeMap map, decode<contracts::CodeMap>(bytes));
   TRY(contracts::check_code_map(map));
   contracts::CatalogPublish out;
-  TRY(out.catalog, api::id_or(call.body, "catalog", crypto::random_id<CatalogId>()));
+  TRY(out.catalog, given_id_or(catalog, "catalog", crypto::random_id<CatalogId>()));
   return out;
 }
 
-Result<std::string> show_catalog(const ApiCall& call) {
-  TRY(const CatalogId id, api::id_from<CatalogId>(call.path[2], "the list or code map"));
-  const auto versions = catalog_versions(call.services.state(), id);
+Result<v1::ShowCatalog::Out> show_catalog(const ApiCall& call, const v1::ShowCatalog::In& in) {
+  const auto versions = catalog_versions(call.services.state(), in.catalog);
   if (versions.empty()) return fail(Errc::not_found, "no list or code map has this id");
-  json out = {{"catalog", id.hex()},
-              {"kind", enum_name(versions[0].kind)},
-              {"publisher", versions[0].publisher.hex()},
-              {"publisher_name", institution_name(call.services.state(), versions[0].publisher)},
-              {"versions", json::array()}};
+  v1::ShowCatalog::Out out{
+      .catalog = in.catalog,
+      .kind = std::string(enum_name(versions[0].kind)),
+      .publisher = versions[0].publisher,
+      .publisher_name = institution_name(call.services.state(), versions[0].publisher)};
   for (std::size_t i = 0; i < versions.size(); ++i) {
-    out["versions"].push_back({{"version", i + 1},
-                               {"content", versions[i].content.hex()},
-                               {"published_ms", versions[i].published_at.value}});
+    out.versions.push_back({i + 1, versions[i].content, versions[i].published_at});
   }
-  return out.dump();
+  return out;
 }
 
-Result<std::string> check_list_file(const ApiCall& call) {
-  TRY(const Bytes bytes, api::base64_member(call.body, "file_base64"));
+Result<v1::CheckListFile::Out> check_list_file(const ApiCall& call,
+                                               const v1::CheckListFile::In& in) {
+  TRY(const Bytes bytes, api::base64_bytes(in.file_base64, "file_base64"));
   TRY(const input::ListFile file, input::read_list_json(as_text(bytes)));
   const Hash content = contracts::list_content_hash(file.list);
   const auto versions = catalog_versions(call.services.state(), file.id);
-  return json{
-      {"catalog", file.id.hex()},
-      {"name", {{"zh", file.list.name.zh}, {"en", file.list.name.en}}},
-      {"entries", file.list.entries.size()},
-      {"content_base64", crypto::base64_encode(encode(file.list))},
-      {"is_published",
-       std::ranges::any_of(versions, [&](const auto& one) { return one.content == content; })}}
-      .dump();
+  return v1::CheckListFile::Out{
+      .catalog = file.id,
+      .name = file.list.name,
+      .entries = file.list.entries.size(),
+      .content_base64 = crypto::base64_encode(encode(file.list)),
+      .is_published = std::ranges::contains(versions, content, &contracts::CatalogState::content)};
 }
 
-Result<std::string> publish_catalog(const ApiCall& call) {
+Result<v1::PublishCatalog::Out> publish_catalog(const ApiCall& call,
+                                                const v1::PublishCatalog::In& in) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const Bytes bytes, api::base64_member(call.body, "content_base64"));
-  TRY(contracts::CatalogPublish content, catalog_to_publish(call, bytes));
+  TRY(const Bytes bytes, api::base64_bytes(in.content_base64, "content_base64"));
+  TRY(contracts::CatalogPublish content, catalog_to_publish(call, in.catalog, bytes));
   TRY(const std::uint64_t version,
-      api::number_or(call.body, "version", content.catalog_version, 1, UINT32_MAX));
+      v1::number_or(in.version, "version", content.catalog_version, 1, UINT32_MAX));
   content.catalog_version = static_cast<std::uint32_t>(version);
   TRY(const auto before, api::written_before<contracts::CatalogPublish>(call.services, id));
   const auto stands = ledger::read_as<contracts::CatalogState>(
       call.services.state(), keys::catalog(content.catalog, content.catalog_version));
   if (!before && stands && stands->content == content.content) {
-    return json{{"catalog", content.catalog.hex()},
-                {"version", version},
-                {"content", content.content.hex()},
-                {"unchanged", true}}
-        .dump();
+    return v1::PublishCatalog::Out{.catalog = content.catalog,
+                                   .version = content.catalog_version,
+                                   .content = content.content,
+                                   .unchanged = true};
   }
   TRY(check_publisher(call, content));
   TRY(content.content, call.node.contents.put(bytes));
   TRY(const auto written, api::write_once(call.services, content, id));
-  json out = api::write_fields(written, watch.ms());
-  out["catalog"] = written.content.catalog.hex();
-  out["version"] = written.content.catalog_version;
-  out["content"] = written.content.content.hex();
-  return out.dump();
+  return v1::PublishCatalog::Out{.written = api::receipt_of(written, watch.ms()),
+                                 .catalog = written.content.catalog,
+                                 .version = written.content.catalog_version,
+                                 .content = written.content.content};
 }
 
 }  // namespace
 
 std::vector<ApiRoute> product_routes() {
   return {
-      {.method = "POST",
-       .path = "/v1/products",
-       .summary = "Publishes an insurance product.",
-       .roles = {Role::claims_adjuster, Role::data_officer},
-       .retry = Retry::by_operation,
-       .members = {{"content_base64"},
-                   {"product"},
-                   {"version", Field::number},
-                   {"cosignatures", Field::texts},
-                   {"foreign_lists", Field::flag},
-                   {"change_cover_basis", Field::flag},
-                   {"content_hash"},
-                   {"cover_basis"},
-                   {"per_claim_authorization", Field::flag},
-                   {"payer_rank", Field::number},
-                   {"premium_sources", Field::texts},
-                   {"from"},
-                   {"to"}},
-       .answer = "...Written product version?:int content?",
-       .handler = std::bind_front(register_product, std::make_shared<std::mutex>())},
-      {.method = "POST",
-       .path = "/v1/products/registration",
-       .summary = "What the sharers of a product sign. Stores nothing.",
-       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .retry = Retry::runs_again,
-       .members = {required({"content_base64"}),
-                   {"product"},
-                   {"version", Field::number},
-                   {"institution"},
-                   {"foreign_lists", Field::flag},
-                   {"change_cover_basis", Field::flag}},
-       .answer = "institution institution_name product version:int content name:{zh en} terms "
-                 "sharers:[{institution name share:int}] own_share:int|null may_sign:bool "
-                 "registration_base64 signature_ms:int",
-       .handler = show_registration},
-      {.method = "POST",
-       .path = "/v1/catalog",
-       /// Insurers publish only lists, and adjusters only a list's version 1. `version` is the
-       /// list's next one; a map needs no `catalog`. The answer is `unchanged` if the list already
-       /// has these entries.
-       .summary = "Publishes a code map or a list.",
-       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .retry = Retry::by_operation,
-       .members = {required({"content_base64"}), {"catalog"}, {"version", Field::number}},
-       .answer = "...Written? catalog version:int content unchanged?:bool",
-       .handler = publish_catalog},
-      {.method = "POST",
-       .path = "/v1/catalog/check",
-       /// `is_published`: a version of the list already has this content.
-       .summary = "Checks a list's file and gives its canonical form. Stores nothing.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .members = {required({"file_base64"})},
-       .answer = "catalog name:{zh en} entries:int content_base64 is_published:bool",
-       .handler = check_list_file},
-      {.method = "GET",
-       .path = "/v1/catalog/*",
-       .summary = "The versions of a list or a code map.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .in_upgrade_mode = true,
-       .answer = "catalog kind publisher publisher_name versions:[{version:int content "
-                 "published_ms:int}]",
-       .handler = show_catalog},
+      v1::route<v1::PublishProduct>(
+          std::bind_front(register_product, std::make_shared<std::mutex>())),
+      v1::route<v1::ShowRegistration>(show_registration),
+      v1::route<v1::PublishCatalog>(publish_catalog),
+      v1::route<v1::CheckListFile>(check_list_file),
+      v1::route<v1::ShowCatalog>(show_catalog),
   };
 }
 

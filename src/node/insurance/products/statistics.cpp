@@ -8,8 +8,7 @@
 #include "contracts/products/figures.h"
 #include "node/claims/common/public_contents.h"
 #include "node/insurance/products/person_counts.h"
-#include "node/runtime/api/api_answer.h"
-#include "node/runtime/api/api_json.h"
+#include "node/insurance/products/statistics_api.h"
 #include "node/runtime/api/resources.h"
 #include "replica/chain_clock.h"
 
@@ -21,128 +20,6 @@ using contracts::kPartsPerMillion;
 /// Further names count as `other`: an insurer can report new ones every day.
 constexpr std::uint32_t kStatisticsNamesMax = 5'000;
 
-struct CountyPersons {
-  std::string county;
-  std::uint64_t persons = 0;
-
-  FIELDS(CountyPersons){FIELD(county, at_most(64), "as reported"), FIELD(persons, "paid")};
-};
-
-struct AgeBandPersons {
-  std::string age_band;
-  std::uint64_t persons = 0;
-
-  FIELDS(AgeBandPersons){FIELD(age_band, at_most(16), "as reported"), FIELD(persons, "paid")};
-};
-
-struct DayPersons {
-  std::string day;
-  std::uint64_t paid = 0;
-  std::uint64_t cancelled = 0;
-  bool reported = true;
-
-  FIELDS(DayPersons){
-      FIELD(day, at_most(16), "civil day"),
-      FIELD(paid, "policies whose cover was paid"),
-      FIELD(cancelled, "paid policies that ended without having begun"),
-      FIELD(reported, "whether the insurer has reported those that were paid"),
-  };
-};
-
-struct ClassPremium {
-  std::uint32_t version = 0;
-  std::uint8_t id = 0;
-  std::optional<contracts::BothLanguages> name{};
-  std::uint64_t persons = 0;
-  std::optional<std::uint64_t> premium_each_fen{};
-  std::optional<std::uint64_t> premium_fen{};
-
-  FIELDS(ClassPremium){
-      FIELD(version, "of the product"),
-      FIELD(id, "the class"),
-      FIELD(name, "null if the terms are not here or lack the class"),
-      FIELD(persons, "paid less cancelled"),
-      FIELD(premium_each_fen, "null if the product names none"),
-      FIELD(premium_fen, "of all its persons"),
-  };
-};
-
-struct SharedPart {
-  InstitutionId institution;
-  std::string name;
-  std::uint32_t share = 0;
-  std::uint64_t amount_fen = 0;
-
-  FIELDS(SharedPart){
-      FIELD(institution, "an insurer"),
-      FIELD(name, at_most(128), "its name"),
-      FIELD(share, "parts per million"),
-      FIELD(amount_fen, "what it bears"),
-  };
-};
-
-struct MonthPayouts {
-  std::string month;
-  std::uint32_t payouts = 0;
-  std::optional<std::string> opened_with{};
-  std::optional<std::uint64_t> amount_fen{};
-  std::vector<SharedPart> parts{};
-
-  FIELDS(MonthPayouts){
-      FIELD(month, at_most(16), "such as 2027-01"),
-      FIELD(payouts, "claims that got their first payout in it"),
-      FIELD(opened_with, at_most(16), "the last month of its opened sum; null = not opened"),
-      FIELD(amount_fen, "that sum, in its last month"),
-      FIELD(parts, at_most(contracts::kSharersMax + 1), "of that sum; the lead insurer first"),
-  };
-};
-
-struct ProductStatistics {
-  ProductId product;
-  std::optional<contracts::BothLanguages> name;
-  InstitutionId insurer;
-  std::string insurer_name;
-  std::string currency;
-  std::optional<std::uint32_t> version;
-  std::uint64_t persons = 0;
-  std::uint64_t cancelled = 0;
-  std::uint64_t not_reported = 0;
-  std::vector<CountyPersons> counties;
-  std::vector<AgeBandPersons> age_bands;
-  std::vector<DayPersons> days;
-  std::vector<ClassPremium> classes;
-  std::optional<std::uint64_t> premium_fen;
-  std::vector<MonthPayouts> months;
-  std::uint64_t paid_fen = 0;
-  std::optional<std::uint64_t> payout_ratio;
-  std::optional<std::string> persons_not_reported_since;
-  std::optional<std::string> payouts_not_opened_since;
-  bool payouts_wait = false;
-
-  FIELDS(ProductStatistics){
-      FIELD(product, "its id"),
-      FIELD(name, "null without content"),
-      FIELD(insurer, "who published it"),
-      FIELD(insurer_name, at_most(128), "its name"),
-      FIELD(currency, at_most(8), "of the amounts"),
-      FIELD(version, "of the persons and the premium; null = all"),
-      FIELD(persons, "paid less cancelled"),
-      FIELD(cancelled, "paid policies that never began"),
-      FIELD(not_reported, "paid on days without a report"),
-      FIELD(counties, at_most(kStatisticsNamesMax + 1), "the largest first, `other` last"),
-      FIELD(age_bands, at_most(kStatisticsNamesMax + 1), "ascending"),
-      FIELD(days, at_most(UINT32_MAX), "ascending"),
-      FIELD(classes, at_most(UINT32_MAX), "by version and class"),
-      FIELD(premium_fen, "null if that of a class is not known"),
-      FIELD(months, at_most(UINT16_MAX), "of all versions, ascending"),
-      FIELD(paid_fen, "all opened sums"),
-      FIELD(payout_ratio, "paid / premium, parts per million"),
-      FIELD(persons_not_reported_since, at_most(16), "the oldest past day without its report"),
-      FIELD(payouts_not_opened_since, at_most(16), "the oldest past month that is not opened"),
-      FIELD(payouts_wait, "those months have fewer than 10 payouts"),
-  };
-};
-
 using PersonsByName = std::map<std::string, std::uint64_t>;
 
 void count_under(PersonsByName& names, const std::string& name, std::uint64_t persons) {
@@ -150,15 +27,16 @@ void count_under(PersonsByName& names, const std::string& name, std::uint64_t pe
   names[has_room ? name : kOtherPersons] += persons;
 }
 
-void add_persons(const ledger::StateReader& state, std::uint32_t today, ProductStatistics& out) {
+void add_persons(const ledger::StateReader& state, std::uint32_t today,
+                 v1::ProductStatistics& out) {
   PersonsByName counties;
   PersonsByName bands;
-  std::map<std::uint32_t, DayPersons> days;
+  std::map<std::uint32_t, v1::DayPersons> days;
   std::map<std::pair<std::uint32_t, std::uint8_t>, std::int64_t> classes;
   const auto add = [&](const ledger::KeyValue& row) {
     const auto one = decode<contracts::ProductPersons>(row.value);
     if (!one || (out.version && one->product_version != *out.version)) return;
-    DayPersons& day = days[one->day];
+    v1::DayPersons& day = days[one->day];
     for (const contracts::ClassCount& count : one->classes) {
       day.paid += count.paid;
       day.cancelled += count.cancelled;
@@ -189,17 +67,17 @@ void add_persons(const ledger::StateReader& state, std::uint32_t today, ProductS
     out.persons += insured;
   }
   for (const auto& [county, persons] : counties) out.counties.push_back({county, persons});
-  std::ranges::stable_sort(out.counties, std::greater(), [](const CountyPersons& one) {
+  std::ranges::stable_sort(out.counties, std::greater(), [](const v1::CountyPersons& one) {
     return one.county == kOtherPersons ? 0 : one.persons;
   });
   for (const auto& [band, persons] : bands) out.age_bands.push_back({band, persons});
 }
 
-void add_premiums(const ApiCall& call, ProductStatistics& out) {
+void add_premiums(const ApiCall& call, v1::ProductStatistics& out) {
   std::uint32_t version = 0;
   std::vector<contracts::ProductClass> known;
   out.premium_fen = 0;
-  for (ClassPremium& one : out.classes) {
+  for (v1::ClassPremium& one : out.classes) {
     if (std::exchange(version, one.version) != one.version) {
       const auto row = contracts::find_product(call.services.state(), out.product, version);
       const auto terms = call.node.contents.product(row ? row->content : Hash{});
@@ -217,11 +95,11 @@ void add_premiums(const ApiCall& call, ProductStatistics& out) {
 }
 
 /// All versions of a product have the same sharers.
-std::vector<SharedPart> parts_of(const Services& services, const contracts::ProductState& terms,
-                                 const contracts::ProductPayouts& month) {
+std::vector<v1::SharedPart> parts_of(const Services& services, const contracts::ProductState& terms,
+                                     const contracts::ProductPayouts& month) {
   if (terms.sharers.empty()) return {};
   const ledger::StateReader& state = services.state();
-  std::vector<SharedPart> out = {
+  std::vector<v1::SharedPart> out = {
       {terms.insurer, institution_name(state, terms.insurer), kPartsPerMillion, month.amount}};
   for (const contracts::Sharer& one : terms.sharers) {
     const std::uint64_t part = month.amount / kPartsPerMillion * one.share +
@@ -234,12 +112,12 @@ std::vector<SharedPart> parts_of(const Services& services, const contracts::Prod
 }
 
 void add_payouts(const Services& services, const std::vector<contracts::ProductState>& versions,
-                 std::uint32_t today, ProductStatistics& out) {
+                 std::uint32_t today, v1::ProductStatistics& out) {
   std::uint64_t unopened = 0;
   const auto add = [&](const ledger::KeyValue& row) {
     const auto one = decode<contracts::ProductPayouts>(row.value);
     if (!one) return;
-    MonthPayouts month{contracts::civil_month_text(one->month), one->payouts};
+    v1::MonthPayouts month{contracts::civil_month_text(one->month), one->payouts};
     if (one->opened_with != 0) {
       month.opened_with = contracts::civil_month_text(one->opened_with);
     } else if (one->month < contracts::civil_month(today)) {
@@ -261,10 +139,10 @@ void add_payouts(const Services& services, const std::vector<contracts::ProductS
   out.payout_ratio = static_cast<std::uint64_t>(std::min(ratio, 1e9) * kPartsPerMillion + 0.5);
 }
 
-Result<ProductStatistics> show_statistics(const ApiCall& call) {
+Result<v1::ProductStatistics> show_statistics(const ApiCall& call,
+                                              const v1::ShowStatistics::In& in) {
   const Services& services = call.services;
-  ProductStatistics out;
-  TRY(out.product, api::id_from<ProductId>(call.path[2], "the product"));
+  v1::ProductStatistics out{.product = in.product};
   std::vector<contracts::ProductState> versions;
   for (std::uint32_t next = 1;; ++next) {
     auto one = contracts::find_product(services.state(), out.product, next);
@@ -272,7 +150,7 @@ Result<ProductStatistics> show_statistics(const ApiCall& call) {
     versions.push_back(*std::move(one));
   }
   if (versions.empty()) return fail(Errc::not_found, "no such product");
-  TRY(const std::uint64_t version, api::query_number(call.http, "version", 0));
+  const std::uint64_t version = in.version.value_or(0);
   if (version > versions.size()) {
     return fail(Errc::not_found,
                 "the product has the versions 1 to " + std::to_string(versions.size()));
@@ -294,20 +172,7 @@ Result<ProductStatistics> show_statistics(const ApiCall& call) {
 }  // namespace
 
 std::vector<ApiRoute> statistics_routes() {
-  return {
-      {.method = "GET",
-       .path = "/v1/products/*/statistics",
-       /// `payout_ratio` is in parts per million. `parts` are the co-insurers' amounts.
-       .summary =
-           "Insured persons, premium and payouts of a product, and the parts of its sharers.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .parameters = {{"version", Field::count}},
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .answer = api::members_of<ProductStatistics>(),
-       .handler = api::answer(show_statistics)},
-  };
+  return {v1::route<v1::ShowStatistics>(show_statistics)};
 }
 
 }  // namespace baolian::node

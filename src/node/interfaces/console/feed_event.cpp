@@ -8,7 +8,6 @@
 #include "contracts/events.h"
 #include "contracts/policies/life.h"
 #include "contracts/products/figures.h"
-#include "node/runtime/api/api_json.h"
 
 namespace baolian::node {
 namespace {
@@ -309,39 +308,39 @@ Result<std::vector<FeedEvent>> feed_events_of(const Services& services, Height h
   return out;
 }
 
-nlohmann::json feed_event_json(const ledger::StateReader& state, const FeedEvent& event) {
-  nlohmann::json out = {
-      {"id", event.place.text()}, {"type", enum_name(event.type)}, {"time_ms", event.time.value}};
-  const auto put_id = [&](const std::string& name, const auto& id) {
-    if (!id.is_zero()) out[name] = id.hex();
+v1::ShownFeedEvent shown_feed_event(const ledger::StateReader& state, const FeedEvent& event) {
+  v1::ShownFeedEvent out{
+      .id = event.place.text(), .type = std::string(enum_name(event.type)), .time_ms = event.time};
+  const auto put_id = [](auto& to, const auto& id) {
+    if (!id.is_zero()) to = id;
   };
-  const auto put_institution = [&](const std::string& name, const InstitutionId& id) {
-    put_id(name, id);
-    if (!id.is_zero()) out[name + "_name"] = institution_name(state, id);
+  const auto put_institution = [&](auto& to, auto& name, const InstitutionId& id) {
+    put_id(to, id);
+    if (!id.is_zero()) name = institution_name(state, id);
   };
-  put_id("claim", event.claim);
-  put_id("stay", event.stay);
-  put_id("record", event.record);
-  put_id("consent", event.consent);
-  put_id("proposal", event.proposal);
-  put_id("product", event.product);
-  put_institution("reporter", event.reporter);
-  put_institution("insurer", event.insurer);
-  put_institution("reader", event.reader);
-  put_institution("custodian", event.custodian);
-  put_institution("holder", event.holder);
-  put_institution("grantee", event.grantee);
-  if (event.reported != TimeMs{}) out["reported_ms"] = event.reported.value;
-  if (event.policies > 0) out["policies"] = event.policies;
-  if (event.month) out["month"] = contracts::civil_month_text(*event.month);
-  if (!event.code.empty()) out["code"] = event.code;
+  put_id(out.claim, event.claim);
+  put_id(out.stay, event.stay);
+  put_id(out.record, event.record);
+  put_id(out.consent, event.consent);
+  put_id(out.proposal, event.proposal);
+  put_id(out.product, event.product);
+  put_institution(out.reporter, out.reporter_name, event.reporter);
+  put_institution(out.insurer, out.insurer_name, event.insurer);
+  put_institution(out.reader, out.reader_name, event.reader);
+  put_institution(out.custodian, out.custodian_name, event.custodian);
+  put_institution(out.holder, out.holder_name, event.holder);
+  put_institution(out.grantee, out.grantee_name, event.grantee);
+  if (event.reported != TimeMs{}) out.reported_ms = event.reported;
+  if (event.policies > 0) out.policies = event.policies;
+  if (event.month) out.month = contracts::civil_month_text(*event.month);
+  if (!event.code.empty()) out.code = event.code;
   if (!event.request) return out;
   const auto member = member_by_id(state, event.reader, event.request->member);
-  if (member) out["roles"] = api::enum_list(member->member.roles);
-  out["read_by"] = event.request->mode == contracts::ReadMode::human ? "person" : "program";
-  out["purpose"] = enum_name(event.request->purpose);
-  out["basis"] = enum_name(event.request->basis.kind);
-  put_id("basis_id", event.request->basis.id);
+  if (member) out.roles = member->member.roles;
+  out.read_by = event.request->mode == contracts::ReadMode::human ? "person" : "program";
+  out.purpose = event.request->purpose;
+  out.basis = enum_name(event.request->basis.kind);
+  put_id(out.basis_id, event.request->basis.id);
   return out;
 }
 

@@ -3,13 +3,13 @@
 #pragma once
 
 #include <array>
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "contracts/records/operations.h"
+#include "node/interfaces/console/console_api.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -104,6 +104,6 @@ struct FeedEvent {
 /// Returns: the errors of Chain::read_leaves().
 Result<std::vector<FeedEvent>> feed_events_of(const Services& services, Height height);
 
-nlohmann::json feed_event_json(const ledger::StateReader& state, const FeedEvent& event);
+v1::ShownFeedEvent shown_feed_event(const ledger::StateReader& state, const FeedEvent& event);
 
 }  // namespace baolian::node

@@ -114,41 +114,36 @@ Result<std::vector<Notice>> notices_for_phone(const NotificationOutbox& outbox,
   return out;
 }
 
-Result<std::string> list_own_notices(const NotificationOutbox& outbox, const ApiCall&,
-                                     const PhoneOwner& owner) {
+Result<v1::NoticeTexts> list_own_notices(const NotificationOutbox& outbox, const ApiCall&,
+                                         const PhoneOwner& owner, const v1::NoInputs&) {
   TRY(const std::vector<Notice> notices, notices_for_phone(outbox, owner));
   v1::NoticeTexts out;
   for (const Notice& one : notices)
     out.notices.push_back({one.id, one.kind, masked_recipient(one.recipient), one.text});
-  return api::answer_json(out).dump();
+  return out;
 }
 
-Result<std::string> confirm_own_notices(NotificationOutbox& outbox, const std::vector<Hash>& shown,
-                                        const ApiCall&, const PhoneOwner& owner) {
+Result<v1::DeliveredNotices> confirm_own_notices(NotificationOutbox& outbox, const ApiCall&,
+                                                 const PhoneOwner& owner,
+                                                 const v1::ConfirmMyNotices::In& in) {
   TRY(const std::vector<Notice> notices, notices_for_phone(outbox, owner));
   std::vector<Hash> ids;
   for (const Notice& one : notices) {
-    if (std::ranges::count(shown, one.id) > 0) ids.push_back(one.id);
+    if (std::ranges::count(in.notices, one.id) > 0) ids.push_back(one.id);
   }
   TRY(const std::size_t delivered, outbox.record_delivery(ids, "key " + owner.key.hex()));
-  return api::answer_json(v1::DeliveredNotices{delivered}).dump();
+  return v1::DeliveredNotices{delivered};
 }
 
 }  // namespace
 
 std::vector<ApiRoute> notice_routes(NotificationOutbox& outbox, Phones& phones) {
-  return {
-      v1::route<v1::ListNotices>(std::bind_front(list_notices, std::cref(outbox))),
-      v1::route<v1::ReadNotices>(std::bind_front(read_notices, std::cref(outbox))),
-      v1::route<v1::DeliverNotices>(std::bind_front(deliver_notices, std::ref(outbox))),
-      v1::route<v1::MyNotices>([&outbox, &phones](const ApiCall& call, const v1::MyNotices::In&) {
-        return for_owner(phones, std::bind_front(list_own_notices, std::cref(outbox)))(call);
-      }),
-      v1::route<v1::ConfirmMyNotices>(
-          [&outbox, &phones](const ApiCall& call, const v1::ConfirmMyNotices::In& in) {
-            return for_owner(
-                phones, std::bind_front(confirm_own_notices, std::ref(outbox), in.notices))(call);
-          })};
+  return {v1::route<v1::ListNotices>(std::bind_front(list_notices, std::cref(outbox))),
+          v1::route<v1::ReadNotices>(std::bind_front(read_notices, std::cref(outbox))),
+          v1::route<v1::DeliverNotices>(std::bind_front(deliver_notices, std::ref(outbox))),
+          owner_route<v1::MyNotices>(phones, std::bind_front(list_own_notices, std::cref(outbox))),
+          owner_route<v1::ConfirmMyNotices>(
+              phones, std::bind_front(confirm_own_notices, std::ref(outbox)))};
 }
 
 }  // namespace baolian::node
