@@ -7,6 +7,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "ledger/chain/chain_state.h"
+#include "node/runtime/api/api_answer.h"
 #include "node/runtime/base/services.h"
 #include "node/verify_fixture.h"
 #include "support/catch.h"
@@ -140,7 +141,7 @@ TEST_CASE("log page: who follows `next` while blocks are committed meets every e
   std::vector<std::uint64_t> met;
   LogPageQuery query{.log = page_log(), .limit = 4};
   for (int pages = 0; pages < 20; ++pages) {
-    const auto page = nlohmann::json::parse(log_page_json(*chain, query));
+    const auto page = api::answer_json(log_page(*chain, query));
     for (const auto& entry : page["entries"]) met.push_back(entry["index"]);
     CHECK(page["count"] == chain->log_frontier(page_log()).count);
     if (page["next"].is_null()) break;
@@ -161,7 +162,7 @@ TEST_CASE("log page: entries whose operations have no row are shown without word
   chain->append(make_block(*chain));
   ledger::make_memory_store(disk)->apply(
       {{ledger::Family::index, ledger::chain_keys::operations(Height{1}, 0), std::nullopt}});
-  const auto page = nlohmann::json::parse(log_page_json(*chain, {.log = page_log(), .limit = 3}));
+  const auto page = api::answer_json(log_page(*chain, {.log = page_log(), .limit = 3}));
   REQUIRE(page["entries"].size() == 3);
   for (const auto& entry : page["entries"]) CHECK(entry["outcome"] == "");
   CHECK(page["entries"][1]["index"] == 1);
@@ -172,12 +173,12 @@ TEST_CASE("log page: the answer's text", "[log-page]") {
   chain->append(make_block(*chain));
   const std::string zeros(64, '0');
   CHECK(
-      log_page_json(*chain, {.log = page_log(), .after = 4, .limit = 1}) ==
+      api::answer_json(log_page(*chain, {.log = page_log(), .after = 4, .limit = 1})).dump() ==
       R"({"count":6,"entries":[{"height":1,"index":4,"institution_name":"institution 0","leaf":4,)"
       R"("operation":"","outcome":"record_unknown","time_ms":1750000100001}],)"
       R"("first_index_here":0,"id":")" +
           zeros + R"(","kind":"denials_of_subject","left_out":[],"next":5})");
-  CHECK(log_page_json(*chain, {.log = page_log(), .after = 6, .limit = 1}) ==
+  CHECK(api::answer_json(log_page(*chain, {.log = page_log(), .after = 6, .limit = 1})).dump() ==
         R"({"count":6,"entries":[],"first_index_here":0,"id":")" + zeros +
             R"(","kind":"denials_of_subject","left_out":[],"next":null})");
 }

@@ -135,8 +135,8 @@ void add_short_terms(const ApiCall& call, const contracts::PolicyState& policy,
   }
 }
 
-Result<std::string> list_own_policies(Phones& phones, const ApiCall& call,
-                                      const PhoneOwner& owner) {
+Result<v1::MyPolicies::Out> list_own_policies(Phones& phones, const ApiCall& call,
+                                              const PhoneOwner& owner, const v1::NoInputs&) {
   const Services& services = call.services;
   TRY(phones.record_look(owner));
   v1::MyPolicies::Out out;
@@ -159,14 +159,15 @@ Result<std::string> list_own_policies(Phones& phones, const ApiCall& call,
     }
   }
   std::ranges::stable_sort(out.policies, std::greater<>(), &v1::OwnPolicy::to);
-  return api::answer_json(out).dump();
+  return out;
 }
 
 /// The same words for a policy of another person as for none.
 Error no_own_policy() { return fail(Errc::not_found, "you have no such policy"); }
 
-Result<std::string> prepare_own_consent(const PolicyId& id, const ApiCall& call,
-                                        const PhoneOwner& owner) {
+Result<v1::PreparedForPhone> prepare_own_consent(const ApiCall& call, const PhoneOwner& owner,
+                                                 const v1::PrepareMyConsent::In& in) {
+  const PolicyId& id = in.policy;
   const auto policy = contracts::find_policy(call.services.state(), id);
   if (!policy || !owner.person.has(policy->subject)) return no_own_policy();
   const OwnCover cover = own_cover(call.services, policy->subject);
@@ -174,10 +175,7 @@ Result<std::string> prepare_own_consent(const PolicyId& id, const ApiCall& call,
   TRY(const ConsentOffer offer, consent_offer(call.services, owner, cover, id));
   const auto operation =
       contracts::make_operation(contracts::ConsentGive{{}, offer.terms}, RequestId{});
-  v1::PrepareMyConsent::Out out;
-  out.to_sign = api::to_sign(call, operation).at("to_sign");
-  out.to_sign["audience"] = kCare.hex();
-  return api::answer_json(out).dump();
+  return v1::PreparedForPhone{for_phone(call, operation, kCare)};
 }
 
 }  // namespace
@@ -196,13 +194,8 @@ Result<void> accept_own_consent(const Services& services, const PhoneOwner& owne
 }
 
 std::vector<ApiRoute> my_policy_routes(Phones& phones) {
-  return {v1::route<v1::MyPolicies>([&phones](const ApiCall& call, const v1::MyPolicies::In&) {
-            return for_owner(phones, std::bind_front(list_own_policies, std::ref(phones)))(call);
-          }),
-          v1::route<v1::PrepareMyConsent>(
-              [&phones](const ApiCall& call, const v1::PrepareMyConsent::In& in) {
-                return for_owner(phones, std::bind_front(prepare_own_consent, in.policy))(call);
-              })};
+  return {owner_route<v1::MyPolicies>(phones, std::bind_front(list_own_policies, std::ref(phones))),
+          owner_route<v1::PrepareMyConsent>(phones, prepare_own_consent)};
 }
 
 }  // namespace baolian::node

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "contracts/types.h"
-#include "node/runtime/api/typed_route.h"
+#include "node/interfaces/phone/phones_api.h"
 
 namespace baolian::node::v1 {
 
@@ -64,11 +64,7 @@ struct PrepareMyConsent {
       .retry = Retry::runs_again,
   };
   RECORD(In, (PolicyId, policy, "id of the policy", .place = Place::path));
-  struct Out {
-    nlohmann::json to_sign = nullptr;
-
-    FIELDS(Out){SHAPED_FIELD(to_sign, "PhoneToSign", "what the person's key must sign")};
-  };
+  using Out = PreparedForPhone;
 };
 
 }  // namespace baolian::node::v1

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "contracts/claims/claims.h"
 #include "core/clock.h"
@@ -7,10 +8,10 @@
 #include "node/audit/person_accesses.h"
 #include "node/claims/insurer/desk/letter_routes.h"
 #include "node/claims/insurer/payments/bank_journal.h"
+#include "node/interfaces/phone/my_api.h"
 #include "node/interfaces/phone/own_data.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/persons/attestation/allowed_writes.h"
-#include "node/persons/consents/api_attestation.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/correspondence/letter_counter.h"
@@ -18,14 +19,12 @@
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/records/access/record_index.h"
 #include "node/records/reports/reported_lists.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/base/audit_log_page.h"
 #include "node/runtime/monitoring/monitor.h"
 
 namespace baolian::node {
 namespace {
 
-using api::json;
 using contracts::ClaimPhase;
 using ledger::LogKind;
 
@@ -33,18 +32,19 @@ constexpr std::uint64_t kReminderMs = 30 * std::uint64_t{86'400'000};
 constexpr std::uint64_t kFoldedMs = 3'600'000;
 
 /// Cheap enough to be asked every few seconds; the lists are not.
-Result<std::string> my_status(const ApiCall& call, const PhoneOwner& owner) {
+Result<v1::MyStatus::Out> my_status(const ApiCall& call, const PhoneOwner& owner,
+                                    const v1::MyStatus::In&) {
   const Services& services = call.services;
   std::uint64_t entries = 0;
   const auto add = [&](const ledger::LogId& log) {
     entries += services.chain.log_frontier(log).count;
   };
-  std::set<std::string> insurers;
+  std::set<InstitutionId> insurers;
   for (const auto& subject : services.pseudonyms.with_consents(owner.person)) {
     add({LogKind::consents_of_subject, contracts::subject_log_id(subject)});
     const bool needs_key =
         !services.pseudonyms.are_evaluated() || key_of_subject(services, subject);
-    if (!subject.is_care() && needs_key) insurers.insert(subject.audience.hex());
+    if (!subject.is_care() && needs_key) insurers.insert(subject.audience);
   }
   for (const auto& visit : owner.records.visits) {
     add({LogKind::denials_of_subject, contracts::subject_log_id(visit)});
@@ -58,57 +58,60 @@ Result<std::string> my_status(const ApiCall& call, const PhoneOwner& owner) {
   for (const auto& source : contracts::stored_access_sources(services.state())) {
     entries += source.last_number;
   }
-  return json{{"person", masked_recipient(owner.number)},
-              {"registered", !owner.admission},
-              {"insurers", insurers},
-              {"revision", entries}}
-      .dump();
+  return v1::MyStatus::Out{.person = masked_recipient(owner.number),
+                           .registered = !owner.admission,
+                           .insurers = {insurers.begin(), insurers.end()},
+                           .revision = entries};
 }
 
+bool is_for_employee(const v1::ShownAccess& row) { return row.asked_by || row.for_unnamed_person; }
+
 /// Without ids: after a correction they would lead to the claim of another person.
-json access_for_owner(const Services& services, const json& row) {
-  json out = {{"repeated", 1}, {"class", "document"}};
-  for (const char* name : {"time_ms", "height", "leaf", "outcome", "reader_name", "roles",
-                           "read_by", "purpose", "basis", "code", "letter_for_name"}) {
-    if (row.contains(name)) out[name] = row[name];
-  }
-  if (row.contains("asked_by") || row.contains("for_unnamed_person")) {
-    out["read_by"] = "person";
-    out["roles"] = row.value("asked_by_roles", json::array());
-  }
-  const auto record =
-      contracts::find_record(services.state(), *api::id_member<RecordId>(row, "record"));
-  if (record) out["class"] = enum_name(record->record_class);
+v1::MyAccesses::Row access_for_owner(const Services& services, const v1::ShownAccess& row) {
+  const auto record = contracts::find_record(services.state(), row.record);
+  v1::MyAccesses::Row out{
+      .time_ms = row.time_ms,
+      .height = row.height,
+      .leaf = row.leaf,
+      .outcome = row.outcome,
+      .reader_name = row.reader_name,
+      .read_by = is_for_employee(row) ? "person" : row.read_by,
+      .purpose = std::string(enum_name(row.purpose)),
+      .basis = row.basis,
+      .class_ = std::string(record ? enum_name(record->record_class) : "document"),
+      .code = row.code,
+      .letter_for_name = row.letter_for_name,
+      .repeated = 1};
+  const auto roles =
+      is_for_employee(row) ? row.asked_by_roles.value_or(std::vector<Role>()) : row.roles;
+  for (const Role role : roles) out.roles.emplace_back(enum_name(role));
   return out;
 }
 
 /// Whether a program did the same again soon.
-bool is_repetition(const json& earlier, const json& later) {
-  const auto is_same = [&](const char* name) {
-    return earlier.value(name, "") == later.value(name, "");
+bool is_repetition(const v1::ShownAccess& earlier, const v1::ShownAccess& later) {
+  const auto kind = [](const v1::ShownAccess& row) {
+    return std::tie(row.read_by, row.reader, row.record, row.purpose, row.basis, row.code,
+                    row.letter_for_name);
   };
-  return earlier["read_by"] == "program" &&
-         earlier["time_ms"].get<std::uint64_t>() + kFoldedMs >
-             later["time_ms"].get<std::uint64_t>() &&
-         std::ranges::all_of(std::array{"read_by", "reader", "record", "purpose", "basis", "code",
-                                        "letter_for_name"},
-                             is_same) &&
-         !earlier.contains("asked_by") && !later.contains("asked_by") &&
-         !earlier.contains("for_unnamed_person") && !later.contains("for_unnamed_person");
+  return earlier.read_by == "program" && earlier.time_ms + kFoldedMs > later.time_ms &&
+         kind(earlier) == kind(later) && !is_for_employee(earlier) && !is_for_employee(later);
 }
 
-/// Without members, ids of records, and the person's own looks.
-void add_inquiry_for_owner(const Services& services, const Inquiry& inquiry, json& out) {
-  if (inquiry.asked.empty()) return;
-  inquiry.add_to(out, services);
-  for (json& row : out["left_out"]) row.erase("records");
-  json questions = json::array();
-  for (json& row : out["questions"]) {
-    row.erase("member");
-    row.erase("member_name");
-    if (row["topic"] != "own") questions.push_back(std::move(row));
+std::vector<v1::MyAccesses::Row> folded_accesses(const Services& services,
+                                                 const std::vector<v1::ShownAccess>& rows) {
+  std::vector<v1::MyAccesses::Row> out;
+  const v1::ShownAccess* first = nullptr;
+  for (const v1::ShownAccess& row : rows) {
+    if (first != nullptr && is_repetition(*first, row)) {
+      ++out.back().repeated;
+      if (row.outcome == "read" || row.outcome == "received") out.back().outcome = row.outcome;
+    } else {
+      out.push_back(access_for_owner(services, row));
+      first = &row;
+    }
   }
-  out["questions"] = std::move(questions);
+  return out;
 }
 
 /// Of a record that the chain does not connect with the person, its hospital's word counts.
@@ -120,19 +123,35 @@ Whose whose_stated(const Services& services, const PhoneOwner& owner, const Inqu
   return is_added ? Whose::own : whose_record(services, owner, id);
 }
 
-/// The phone shows no employee, and nothing that may be another person's.
-void trim_reported_rows(json& rows) {
-  std::erase_if(rows.get_ref<json::array_t&>(),
-                [](const json& row) { return row.value("corrected", "") == "to_other_person"; });
-  for (json& row : rows) {
-    row["member"] = row["code"] = nullptr;
-    row.erase("member_name");
+/// The phone shows no employee, no id of a record, nothing that may be another person's, and not
+/// the person's own looks.
+void trim_for_owner(v1::MyAccesses::Out& out) {
+  const auto drop_member = [](auto& row) {
+    row.member.reset();
+    row.member_name.reset();
+  };
+  for (v1::LeftOutRow& row : out.gaps.left_out) row.records.reset();
+  if (out.inquiry) {
+    std::erase_if(out.inquiry->questions, [](const auto& row) { return row.topic == "own"; });
+    std::ranges::for_each(out.inquiry->questions, drop_member);
+  }
+  for (v1::ShownErasure& row : out.erasures) {
+    row.record.reset();
+    row.member.reset();
+  }
+  std::ranges::for_each(out.keys, drop_member);
+  std::erase_if(out.reports->reported,
+                [](const auto& row) { return row.corrected == "to_other_person"; });
+  for (v1::ShownReportedRow& row : out.reports->reported) {
+    drop_member(row);
+    row.code.reset();
   }
 }
 
-Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const PhoneOwner& owner) {
+Result<v1::MyAccesses::Out> my_accesses(Phones& phones, const ApiCall& call,
+                                        const PhoneOwner& owner, const v1::MyAccesses::In& in) {
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.http));
+  const audit::Window window = audit::window_of(in);
   TRY(const auto reported, phones.reported(*call.node.reported, owner, window.from, window.to));
   TRY(const Inquiry inquiry,
       phones.ask_all(owner, window, call.node.monitor.expect_blocks().has_value()));
@@ -148,23 +167,23 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
   std::erase_if(found.accesses.rows,
                 [&](const auto& row) { return is_foreign(row.record.record); });
   std::erase_if(found.accesses.erasures, [&](const auto& row) { return is_foreign(row.record); });
-  json out = {{"accesses", accesses_json(services.state(), found.accesses)},
-              {"left_out", json::array()}};
-  add_gaps(out, found.accesses);
-  add_inquiry_for_owner(services, inquiry, out);
-  audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
-  add_unseen_visits(services, out["left_out"]);
+  std::vector<v1::ShownAccess> accesses = accesses_answer(services.state(), found.accesses);
+  v1::MyAccesses::Out out{.gaps = gaps_of(found.accesses)};
+  std::vector<v1::LeftOutRow>& left_out = out.gaps.left_out;
+  out.inquiry = inquiry.answer(services, left_out);
+  audit::add_unrecorded_denials(services.chain, window, left_out);
+  add_unseen_visits(services, left_out);
   for (const FoundRow& row : reported.found.rows) {
     if (reported.misreported.contains(row)) corrected.insert(row.place.reporter);
   }
   for (const InstitutionId& id : corrected) {
-    out["left_out"].push_back(audit::left_out_row(services, "corrected_stays", id));
+    left_out.push_back(audit::left_out_row(services, "corrected_stays", id));
   }
   for (const InstitutionId& id : found.left_out) {
-    out["left_out"].push_back(audit::left_out_row(services, "bills_without_claim", id));
+    left_out.push_back(audit::left_out_row(services, "bills_without_claim", id));
   }
-  if (!found.in_doubt.empty()) out["left_out"].push_back(reversed_bills_row(services));
-  if (found.has_claim) audit::add_letter_readers(services, out["left_out"]);
+  if (!found.in_doubt.empty()) left_out.push_back(reversed_bills_row(services));
+  if (found.has_claim) audit::add_letter_readers(services, left_out);
   const auto is_own = [&](const contracts::ClaimState& claim) {
     const auto stay = contracts::find_encounter(services.state(), claim.encounter);
     const RecordId& bill = claim.payload.record;
@@ -172,151 +191,131 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
            (stay && owner.records.has(stay->care_subject) &&
             whose_stated(services, owner, inquiry, bill) == Whose::own);
   };
-  if (is_authority(services)) TRY(add_own_staff(services, is_own, window, out));
-  json folded = json::array();
-  const json* first = nullptr;
-  for (const json& row : out["accesses"]) {
-    if (first != nullptr && is_repetition(*first, row)) {
-      folded.back()["repeated"] = folded.back()["repeated"].get<int>() + 1;
-      if (row["outcome"] == "read" || row["outcome"] == "received")
-        folded.back()["outcome"] = row["outcome"];
-    } else {
-      folded.push_back(access_for_owner(services, row));
-      first = &row;
-    }
-  }
-  out["accesses"] = std::move(folded);
-  out["erasures"] = erasure_entries_json(services.state(), found.accesses);
-  for (json& row : out["erasures"]) {
-    row.erase("record");
-    row.erase("member");
-  }
-  TRY(out["keys"], key_rows(services, owner.person.lasting(), window));
-  for (json& row : out["keys"]) {
-    row.erase("member");
-    row.erase("member_name");
-  }
-  call.node.reported->add_to(out, reported, /*with_listed=*/false);
-  trim_reported_rows(out["reported"]);
-  return out.dump();
+  if (is_authority(services)) TRY(add_own_staff(services, is_own, window, accesses, out.gaps));
+  out.accesses = folded_accesses(services, accesses);
+  out.erasures = erasures_answer(services.state(), found.accesses);
+  TRY(out.keys, key_rows(services, owner.person.lasting(), window));
+  out.reports = call.node.reported->shown(reported, /*with_listed=*/false, left_out);
+  trim_for_owner(out);
+  return out;
 }
 
-Result<std::string> my_consents(const ApiCall& call, const PhoneOwner& owner) {
-  TRY(const json out, consents_json(call, owner.number, std::nullopt, /*sees_insurers=*/true));
-  return out.dump();
+Result<v1::MyConsents::Out> my_consents(Phones& phones, const ApiCall& call,
+                                        const PhoneOwner& owner, const v1::NoInputs&) {
+  TRY(phones.record_look(owner));
+  return list_consents(call, owner.number, std::nullopt, /*sees_insurers=*/true);
 }
 
-json steps_of_claim(const Services& services, const ClaimId& id) {
+std::vector<v1::MyClaims::Step> steps_of_claim(const Services& services, const ClaimId& id) {
   const auto entries = services.chain.log_entries(audit::log_of(LogKind::claim, id), {},
                                                   TimeMs{UINT64_MAX}, 0, SIZE_MAX);
   const auto views = views_of(services.chain, entries);
-  json out = json::array();
+  std::vector<v1::MyClaims::Step> out;
   for (std::size_t i = 0; i < entries.size(); ++i) {
-    out.push_back({{"time_ms", entries[i].entry.time.value}, {"operation", views[i].operation}});
+    out.push_back({.time_ms = entries[i].entry.time, .operation = views[i].operation});
   }
   return out;
 }
 
 /// The sum of the claim's newest letter, which does not count as handed over by this.
 void add_own_payout(LetterCounter& letters, const ClaimId& id, const contracts::ClaimState& claim,
-                    json& row) {
+                    v1::MyClaims::Row& row) {
   const bool is_decided = claim.phase == ClaimPhase::decided || claim.phase == ClaimPhase::paid ||
                           claim.phase == ClaimPhase::closed;
-  if (!is_decided || row["decisions"].empty()) return;
-  const auto number = row["decisions"].back().get<std::uint16_t>();
+  if (!is_decided || row.decisions.empty()) return;
+  const std::uint16_t number = row.decisions.back();
   const auto figures =
       letters.figures(claim.insurer(), {{}, id, number, contracts::Language::zh, std::nullopt});
-  if (figures) row["payable_fen"] = figures->money ? figures->money->paid : figures->payable;
+  if (figures) row.payable_fen = figures->money ? figures->money->paid : figures->payable;
 }
 
-Result<std::string> my_claims(const Phones& phones, LetterCounter& letters, const ApiCall& call,
-                              const PhoneOwner& owner) {
+Result<v1::MyClaims::Out> my_claims(Phones& phones, LetterCounter& letters, const ApiCall& call,
+                                    const PhoneOwner& owner, const v1::MyClaims::In& in) {
   constexpr int kAmountsWithinMs = 5'000;
+  TRY(phones.record_look(owner));
   const Stopwatch watch;
-  TRY(const std::uint64_t amounts, api::query_number(call.http, "amounts", 0));
-  const bool with_amounts = amounts != 0;
-  if (with_amounts) TRY(phones.log_use(owner, "my letter", "amounts"));
+  if (in.amounts) TRY(phones.log_use(owner, "my letter", "amounts"));
   const Services& services = call.services;
   TRY(const auto claims, claims_of_owner(services, owner));
-  json rows = json::array();
+  v1::MyClaims::Out out{.all_hospitals = serves_all_claims(services)};
   for (const auto& [id, claim, is_in_doubt] : claims) {
-    json row = letter_state(services, id, claim);
-    row["in_doubt"] = is_in_doubt;
-    row["letter_here"] = true;
-    row["decisions"] = json::array();
+    v1::MyClaims::Row row{
+        .state = letter_state(services, id, claim), .in_doubt = is_in_doubt, .letter_here = true};
     for (const std::uint16_t number : decisions_before(services.state(), id, claim.next_decision)) {
-      if (!is_outdated(services.state(), id, number)) row["decisions"].push_back(number);
+      if (!is_outdated(services.state(), id, number)) row.decisions.push_back(number);
     }
-    row["steps"] = is_in_doubt ? json::array() : steps_of_claim(services, id);
-    if (is_in_doubt) {
-      row.erase("reporter_name");
-      row.erase("filed_ms");
-    } else if (with_amounts && watch.ms() < kAmountsWithinMs) {
-      add_own_payout(letters, id, claim, row);
+    if (!is_in_doubt) {
+      row.reporter_name = institution_name(services.state(), claim.reporter);
+      row.filed_ms = claim.filed_at;
+      row.steps = steps_of_claim(services, id);
+      if (in.amounts && watch.ms() < kAmountsWithinMs) add_own_payout(letters, id, claim, row);
     }
-    rows.push_back(std::move(row));
+    out.claims.push_back(std::move(row));
   }
-  return json{{"claims", rows}, {"all_hospitals", serves_all_claims(services)}}.dump();
+  return out;
 }
 
-Result<std::string> my_letter(const Phones& phones, LetterCounter& letters, const ApiCall& call,
-                              const PhoneOwner& owner) {
+Result<v1::MyLetter::Out> my_letter(const Phones& phones, LetterCounter& letters,
+                                    const ApiCall& call, const PhoneOwner& owner,
+                                    const v1::MyLetter::In& in) {
   LetterVisit visit;
-  TRY(visit.claim, api::id_from<ClaimId>(call.path[3], "the claim"));
+  visit.claim = in.claim;
   TRY(const OwnClaim claim, claim_of_owner(call.services, owner, visit.claim));
-  TRY(visit.language,
-      api::one_of<contracts::Language>(api::text_or(call.body, "language", "zh"), "language"));
-  TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 0, UINT16_MAX));
-  visit.number = static_cast<std::uint16_t>(number);
+  visit.language = in.language.value_or(contracts::Language::zh);
+  visit.number = static_cast<std::uint16_t>(in.decision);
   TRY(call.node.monitor.expect_blocks());
   visit.form = "key " + owner.key.hex();
   // No member reads it here. The insurer's node records that its program opens the letter.
   visit.log = [&] { return phones.log_use(owner, "my letter", claim.id.hex()); };
   visit.record = [] { return Result<Height>(Height{}); };
   TRY(const LetterAnswer letter, letters.hand_over(visit));
-  json out = {{"claim", claim.id.hex()}, {"decision", letter.number},     {"letter", letter.text},
-              {"more", letter.more},     {"height", letter.height.value}, {"lines", json::array()}};
+  v1::MyLetter::Out out{.claim = claim.id,
+                        .decision = letter.number,
+                        .letter = letter.text,
+                        .more = letter.more,
+                        .height = letter.height};
   const auto figures = letters.figures(claim.state.insurer(),
                                        {{}, claim.id, letter.number, visit.language, std::nullopt});
-  if (!figures) return out.dump();  // the text has them too
-  out["billed_fen"] = figures->billed;
-  out["payable_fen"] = figures->payable;
+  if (!figures) return out;  // the text has them too
+  out.billed_fen = figures->billed;
+  out.payable_fen = figures->payable;
   if (const auto& moved = figures->money) {
-    out["granted_fen"] = figures->payable;
-    out["payable_fen"] = moved->paid;
-    out["set_off_fen"] = figures->payable - std::min(figures->payable, moved->paid);
-    out["kept_fen"] = moved->overpayment;
+    out.granted_fen = figures->payable;
+    out.payable_fen = moved->paid;
+    out.set_off_fen = figures->payable - std::min(figures->payable, moved->paid);
+    out.kept_fen = moved->overpayment;
   }
   const auto add = [&](const char* what, std::uint64_t amount) {
-    if (amount > 0) out["lines"].push_back({{"what", what}, {"amount_fen", amount}});
+    if (amount > 0) out.lines.push_back({.what = what, .amount_fen = amount});
   };
   add("paid_by_others", figures->paid_by_others);
   add("not_covered", figures->not_covered);
   add("own_share", figures->own_share);
   add("not_paid", figures->not_paid);
-  return out.dump();
+  return out;
 }
 
-Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
+Result<v1::MyReminders::Out> my_reminders(Phones& phones, const ApiCall& call,
+                                          const PhoneOwner& owner, const v1::MyReminders::In&) {
+  TRY(phones.record_look(owner));
   const Services& services = call.services;
   const ledger::StateReader& state = services.state();
   const TimeMs now = services.clock();
-  json rows = json::array();
-  const auto add = [&](const char* what, const InstitutionId& with, TimeMs time) -> json& {
-    rows.push_back({{"what", what},
-                    {"institution_name", institution_name(state, with)},
-                    {"due_ms", time.value}});
-    return rows.back();
+  v1::MyReminders::Out out;
+  const auto add = [&](const char* what, const InstitutionId& with, TimeMs time) -> auto& {
+    out.reminders.push_back(
+        {.what = what, .institution_name = institution_name(state, with), .due_ms = time});
+    return out.reminders.back();
   };
   TRY(const auto claims, claims_of_owner(services, owner));
   for (const auto& [id, claim, is_in_doubt] : claims) {
     if (is_in_doubt) continue;
     if (claim.phase == ClaimPhase::waiting_paper)
-      add("paper_due", claim.insurer(), claim.due)["claim"] = id.hex();
+      add("paper_due", claim.insurer(), claim.due).claim = id;
     for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
       const auto decision = contracts::find_decision(state, id, n);
       if (decision && decision->owes_explanation()) {
-        add("letter_waits", claim.insurer(), decision->explain_due)["claim"] = id.hex();
+        add("letter_waits", claim.insurer(), decision->explain_due).claim = id;
       }
       // The chain does not show whether a decision that replaces sent money to the bank.
       const bool is_by_bank =
@@ -327,7 +326,7 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
       const auto payout = contracts::find_payout(state, id);
       if (!is_by_bank || (payout && payout->number != n)) continue;
       TRY(const TimeMs paid_at, paid_time(services, id, n, decision->paid_at));
-      if (now < paid_at + kReminderMs) add("paid", claim.insurer(), paid_at)["claim"] = id.hex();
+      if (now < paid_at + kReminderMs) add("paid", claim.insurer(), paid_at).claim = id;
     }
   }
   std::map<std::pair<InstitutionId, ProductId>, TimeMs> ends;  // a renewed policy needs no reminder
@@ -335,8 +334,7 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
     for (const auto& consent : consents_of(state, subject)) {
       if (!is_effective(consent, now) || consent.terms.to > now + kReminderMs) continue;
       if (!shows_consent(services, consent, is_to_insurer(services, consent))) continue;
-      add("consent_ends", consent.terms.grantee, consent.terms.to)["consent"] =
-          consent.terms.id.hex();
+      add("consent_ends", consent.terms.grantee, consent.terms.to).consent = consent.terms.id;
     }
     ledger::for_each_row(
         state, contracts::keys::subject_policies(subject), [&](const ledger::KeyValue& row) {
@@ -350,111 +348,19 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
   for (const auto& [product, end] : ends) {
     if (now < end && end <= now + kReminderMs) add("cover_ends", product.first, end);
   }
-  return json{{"reminders", rows}}.dump();
-}
-
-/// A list whose reading is recorded first.
-ApiHandler for_recorded_look(Phones& phones, const OwnerHandler& list) {
-  return for_owner(
-      phones, [&phones, list](const ApiCall& call, const PhoneOwner& owner) -> Result<std::string> {
-        TRY(phones.record_look(owner));
-        return list(call, owner);
-      });
-}
-
-constexpr const char* kMyClaimsShape =
-    "claims:[{claim insurer_name state letter due_ms:int|null reviews:int reporter_name? "
-    "filed_ms?:int in_doubt:bool letter_here:bool decisions:[int] payable_fen?:int "
-    "steps:[{time_ms:int operation}]}] all_hospitals:bool";
-constexpr const char* kMyLetterShape =
-    "claim decision:int letter more:int height:int billed_fen?:int payable_fen?:int "
-    "granted_fen?:int set_off_fen?:int kept_fen?:int "
-    "lines:[{what:'paid_by_others'|'not_covered'|'own_share'|'not_paid' amount_fen:int}]";
-
-std::vector<ApiRoute> my_list_routes(Phones& phones) {
-  return {
-      {.method = "GET",
-       .path = "/v1/my/status",
-       /// `person` is masked. `revision` changes whenever the person's lists change.
-       .summary = "Whose key this is, and whether the lists have changed.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .in_upgrade_mode = true,
-       .answer = "person registered:bool insurers:[text] revision:int",
-       .handler = for_owner(phones, my_status, PhoneStage::admitted)},
-      {.method = "GET",
-       .path = "/v1/my/accesses",
-       /// Shows no members or ids. `repeated` counts the accesses of one system within an hour that
-       /// a row stands for.
-       .summary = "Who accessed the own data.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields(),
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer =
-           "accesses:[{time_ms:int height:int|null leaf:int outcome reader_name roles:[text] "
-           "read_by:'person'|'program' purpose basis class code? letter_for_name? repeated:int}] "
-           "questions?:[AskedQuestion] institutions?:{asked:int answered:int} "
-           "erasures:[ErasureEntry] keys:[KeyChange] left_out:[{what "
-           "institution_name?:text|null *:any}] unreadable:int missing:int more_from_ms:int|null" +
-           std::string(kReportedMembers),
-       .handler = for_owner(phones, std::bind_front(my_accesses, std::ref(phones)))},
-      {.method = "GET",
-       .path = "/v1/my/consents",
-       .summary = "The own consents.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int "
-                 "only_own_part?:bool",
-       .handler = for_recorded_look(phones, my_consents)},
-  };
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
-  const std::vector<ApiRoute> about_claims = {
-      {.method = "GET",
-       .path = "/v1/my/claims",
-       /// `all_hospitals` is false at a hospital.
-       /// `amounts=1` asks the insurers for `payable_fen`, for up to 5 s.
-       .summary = "The own claims.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .parameters = {{"amounts", Field::flag}},
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = kMyClaimsShape,
-       .handler = for_recorded_look(
-           phones, std::bind_front(my_claims, std::cref(phones), std::ref(letters)))},
-      {.method = "POST",
-       .path = "/v1/my/claims/*/letter",
-       /// The letter then counts as handed over. `lines` lead from `billed_fen` to `granted_fen`,
-       /// or without it to `payable_fen`.
-       .summary = "The letter about an own claim, with its amounts.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .members = {{"decision", Field::number}, {"language"}},
-       .records_access = true,
-       .answer = kMyLetterShape,
-       .handler =
-           for_owner(phones, std::bind_front(my_letter, std::cref(phones), std::ref(letters)))},
-      {.method = "GET",
-       .path = "/v1/my/reminders",
-       /// `what` is `paper_due`, `letter_waits`, `paid`, `consent_ends` or `cover_ends`.
-       .summary = "What ends soon, or waits for the person.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = "reminders:[{what:'paper_due'|'letter_waits'|'paid'|'consent_ends'|'cover_ends' "
-                 "institution_name due_ms:int claim? consent?}]",
-       .handler = for_recorded_look(phones, my_reminders)},
-  };
-  return joined({my_list_routes(phones), about_claims});
+  const auto own = std::ref(phones);
+  return {owner_route<v1::MyStatus>(phones, my_status, PhoneStage::admitted),
+          owner_route<v1::MyAccesses>(phones, std::bind_front(my_accesses, own)),
+          owner_route<v1::MyConsents>(phones, std::bind_front(my_consents, own)),
+          owner_route<v1::MyClaims>(phones, std::bind_front(my_claims, own, std::ref(letters))),
+          owner_route<v1::MyLetter>(phones, std::bind_front(my_letter, own, std::ref(letters))),
+          owner_route<v1::MyReminders>(phones, std::bind_front(my_reminders, own))};
 }
 
 }  // namespace baolian::node

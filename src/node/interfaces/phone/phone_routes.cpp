@@ -11,24 +11,23 @@
 #include "node/persons/attestation/key_history.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/access/record_access.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/monitoring/monitor.h"
 
 namespace baolian::node {
 namespace {
 
-using api::json;
 using contracts::ConsentRegisterKey;
 
-Result<std::string> admit_phone(Phones& phones, const ApiCall& call) {
+Result<v1::AdmitPhone::Out> admit_phone(Phones& phones, const ApiCall& call,
+                                        const v1::AdmitPhone::In& in) {
   const Services& services = call.services;
   TRY(call.node.attestation.attestor().require_key());
   PhoneOwner owner;
-  TRY(owner.number, api::person_number(services, call.body));
+  TRY(owner.number, v1::number_of(services, in.person));
   TRY(const Person holder, services.pseudonyms.find(owner.number));
   TRY(owner.care, subject_of_key(services, holder, kCare));
-  TRY(owner.key, api::id_member<PublicKey>(call.body, "key"));
-  TRY(const std::string form, api::form_reference(call.body));
+  owner.key = in.key;
+  TRY(const std::string form, api::form_reference(v1::object_with("form", in.form)));
   if (!has_paper_number({{}, {}, {}, form})) {
     return api::bad_body("'form' must be the number of the form that the person signed");
   }
@@ -51,39 +50,40 @@ Result<std::string> admit_phone(Phones& phones, const ApiCall& call) {
     TRY(action.log(api::logged_form(form)));
     TRY(action.step(phones.admit(owner)));
   }
-  return json{{"registered", is_registered}, {"expires_ms", until.value}}.dump();
+  return v1::AdmitPhone::Out{.registered = is_registered, .expires_ms = until};
 }
 
-Result<std::string> show_phone(const Phones& phones, const ApiCall& call) {
-  TRY(const PublicKey key, api::id_from<PublicKey>(call.path[2], "the key"));
-  const auto owner = phones.owner_of(key);
-  return json{{"state", !owner ? "unknown" : owner->admission ? "admitted" : "registered"}}.dump();
+Result<v1::ShowPhone::Out> show_phone(const Phones& phones, const ApiCall&,
+                                      const v1::ShowPhone::In& in) {
+  const auto owner = phones.owner_of(in.key);
+  return v1::ShowPhone::Out{!owner ? "unknown" : owner->admission ? "admitted" : "registered"};
 }
 
-Result<std::string> find_phone(const ApiCall& call) {
+Result<v1::FindPhone::Out> find_phone(const ApiCall& call, const v1::FindPhone::In& in) {
   const Services& services = call.services;
-  TRY(const std::string person, api::person_number(services, call.body));
+  TRY(const std::string person, v1::number_of(services, in.person));
   TRY(const Height recorded, services.access.record_question(call.member, "phone list", person));
-  json keys = json::array();
+  v1::FindPhone::Out out{.access_height = recorded};
   TRY(const Person holder, services.pseudonyms.find(person));
   for (const auto& subject : holder.lasting()) {
     const auto key = key_of_subject(services, subject);
     if (!key) continue;
-    keys.push_back(
-        {{"key", key->key.hex()},
-         {"audience_name",
-          subject.is_care() ? "care" : institution_name(services.state(), subject.audience)},
-         {"registered_ms", key->registered_at.value},
-         {"attested_by_name", counter_name(services, key->attested_by)}});
+    out.keys.push_back({.key = key->key,
+                        .audience_name = subject.is_care()
+                                             ? "care"
+                                             : institution_name(services.state(), subject.audience),
+                        .registered_ms = key->registered_at,
+                        .attested_by_name = counter_name(services, key->attested_by)});
   }
-  return json{{"keys", keys}, {"access_height", recorded.value}}.dump();
+  return out;
 }
 
-Result<std::string> remove_phone(Phones& phones, const ApiCall& call) {
+Result<v1::RemovePhone::Out> remove_phone(Phones& phones, const ApiCall& call,
+                                          const v1::RemovePhone::In& in) {
   const Services& services = call.services;
   TRY(call.node.attestation.attestor().require_key());
-  TRY(const std::string person, api::person_number(services, call.body));
-  TRY(const std::string form, api::form_reference(call.body));
+  TRY(const std::string person, v1::number_of(services, in.person));
+  TRY(const std::string form, api::form_reference(v1::object_with("form", in.form)));
   if (!has_paper_number({{}, {}, {}, form})) {
     return api::bad_body("'form' must be the number of the form that the person signed");
   }
@@ -106,27 +106,17 @@ Result<std::string> remove_phone(Phones& phones, const ApiCall& call) {
     height = outcome.height;
     ++removed;
   }
-  return json{{"removed", removed}, {"height", height.value}}.dump();
+  return v1::RemovePhone::Out{.removed = removed, .height = height};
 }
 
-/// Names the audience, by which the phone selects its key.
-json for_phone(const ApiCall& call, const ledger::Operation& operation,
-               const InstitutionId& audience) {
-  json out = api::to_sign(call, operation)["to_sign"];
-  out["audience"] = audience.hex();
-  return out;
-}
-
-Result<std::string> prepare_keys(const ApiCall& call, const PhoneOwner& owner) {
+Result<v1::PrepareMyKeys::Out> prepare_keys(const ApiCall& call, const PhoneOwner& owner,
+                                            const v1::PrepareMyKeys::In& in) {
   const Services& services = call.services;
   if (!owner.admission) return fail(Errc::already_exists, "this phone is registered already");
   std::map<InstitutionId, PublicKey, std::greater<>> keys;  // care is the last one
-  for (const json& one : api::list_member(call.body, "keys")) {
-    TRY(const auto audience, api::id_member<InstitutionId>(one, "audience"));
-    TRY(keys[audience], api::id_member<PublicKey>(one, "key"));
-  }
+  for (const auto& one : in.keys) keys[one.audience] = one.key;
   keys[InstitutionId{}] = owner.key;
-  json prepared = json::array();
+  v1::PrepareMyKeys::Out out;
   for (const auto& [audience, key] : keys) {
     TRY(const auto subject, subject_of_key(services, owner.person, audience));
     const auto present = key_of_subject(services, subject);
@@ -139,9 +129,9 @@ Result<std::string> prepare_keys(const ApiCall& call, const PhoneOwner& owner) {
     ledger::Operation operation = contracts::make_operation(content, RequestId{});
     TRY(const auto attested, call.node.attestation.attestor().sign_own(operation, shown(forms)));
     operation.cosignatures.push_back(attested);
-    prepared.push_back(for_phone(call, operation, audience));
+    out.to_sign.push_back(for_phone(call, operation, audience));
   }
-  return json{{"to_sign", prepared}}.dump();
+  return out;
 }
 
 /// The subject of a revocation, withdrawal or request for a review, if it is the owner's.
@@ -168,9 +158,10 @@ Result<contracts::SubjectId> subject_of_request(const Services& services, const 
   return claim.state.subject;
 }
 
-template <typename Content, typename Id>
-Result<std::string> prepare_request(const ApiCall& call, const PhoneOwner& owner) {
-  TRY(const Id about, api::id_from<Id>(call.path[3], "the id in the path"));
+template <typename Content, typename In>
+Result<v1::PreparedForPhone> prepare_request(const ApiCall& call, const PhoneOwner& owner,
+                                             const In& in) {
+  const auto& about = in.id;
   // The signature is the evidence. The form is the same each time, so requests fill no disk.
   KeptForms forms;
   forms.forms.push_back(
@@ -186,7 +177,7 @@ Result<std::string> prepare_request(const ApiCall& call, const PhoneOwner& owner
   }
   call.services.forms.keep(forms);
   const auto operation = contracts::make_operation(content, RequestId{});
-  return json{{"to_sign", for_phone(call, operation, subject.audience)}}.dump();
+  return v1::PreparedForPhone{for_phone(call, operation, subject.audience)};
 }
 
 Result<void> check_owner_may_send(const Services& services, const PhoneOwner& owner,
@@ -227,8 +218,9 @@ Result<void> check_key_works(const ApiCall& call, const PhoneOwner& owner) {
   return fail(Errc::not_authorized, "let a data officer scan the code of this phone again");
 }
 
-Result<std::string> send_for_owner(const Phones& phones, const ApiCall& call,
-                                   const PhoneOwner& owner) {
+Result<v1::SendMyOperation::Out> send_for_owner(const Phones& phones, const ApiCall& call,
+                                                const PhoneOwner& owner,
+                                                const v1::SendMyOperation::In& in) {
   const Stopwatch watch;
   call.is_signed_by_person = true;
   ledger::Operation operation;
@@ -239,13 +231,12 @@ Result<std::string> send_for_owner(const Phones& phones, const ApiCall& call,
   operation.request_id = RequestId::from(own_id.view().first(RequestId::kSize));
   call.request_id = asked;
   TRY(call.bind(operation.request_id, api::asked_content(call.http, call.body)));
-  TRY(const std::uint64_t kind, api::number_or(call.body, "kind", 0, 1, UINT16_MAX));
-  operation.kind = static_cast<std::uint16_t>(kind);
-  TRY(operation.content, api::hex_member(call.body, "content"));
-  TRY(operation.cosignatures, api::read_cosignatures(api::list_member(call.body, "cosignatures")));
+  operation.kind = static_cast<std::uint16_t>(in.kind);
+  TRY(operation.content, from_hex(in.content));
+  TRY(operation.cosignatures, api::read_cosignatures(in.cosignatures));
   TRY(const auto earlier, api::find_earlier(call.services, operation.request_id));
   if (earlier &&
-      (earlier->operation.kind != kind || earlier->operation.content != operation.content)) {
+      (earlier->operation.kind != in.kind || earlier->operation.content != operation.content)) {
     return fail(Errc::request_conflict, "this request id was used for another operation");
   }
   if (!earlier) {
@@ -256,125 +247,57 @@ Result<std::string> send_for_owner(const Phones& phones, const ApiCall& call,
   TRY(OperationOutcome outcome, earlier ? Result<OperationOutcome>(earlier->outcome)
                                         : api::send(call.services, std::move(operation)));
   outcome.request_id = asked;
-  json out = api::write_fields(outcome, watch.ms());
-  if (earlier) out["repeated"] = true;
-  return out.dump();
-}
-
-std::vector<ApiRoute> signing_routes(Phones& phones) {
-  return {
-      {.method = "POST",
-       .path = "/v1/my/keys",
-       /// Only after `POST /v1/phones`. Give one key for each insurer in the status. Sign and send
-       /// the list `to_sign` in its order.
-       .summary = "Prepares the registration of the keys of an admitted phone.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .members = {{"keys", Field::objects, {{"audience"}, {"key"}}}},
-       .answer = "to_sign:[PhoneToSign={...ToSign audience}]",
-       .handler = for_owner(phones, prepare_keys, PhoneStage::admitted)},
-      {.method = "POST",
-       .path = "/v1/my/consents/*/revoke",
-       .summary = "Prepares the revocation of an own consent.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .withdraws_right = true,
-       .answer = "to_sign:PhoneToSign",
-       .handler = for_owner(phones, prepare_request<contracts::ConsentRevoke, ConsentId>)},
-      {.method = "POST",
-       .path = "/v1/my/claims/*/review",
-       .summary = "Prepares the request for a review of an own claim.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .answer = "to_sign:PhoneToSign",
-       .handler = for_owner(phones, prepare_request<contracts::ClaimsRequestReview, ClaimId>)},
-      {.method = "POST",
-       .path = "/v1/my/claims/*/withdraw",
-       .summary = "Prepares the withdrawal of an own claim.",
-       .roles = kPerson,
-       .retry = Retry::runs_again,
-       .withdraws_right = true,
-       .answer = "to_sign:PhoneToSign",
-       .handler = for_owner(phones, prepare_request<contracts::ClaimsWithdraw, ClaimId>)},
-      {.method = "POST",
-       .path = "/v1/my/operations",
-       .summary = "Sends a prepared operation with the signature of the person.",
-       .roles = kPerson,
-       .retry = Retry::by_operation,
-       .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
-       .answer = "...Written",
-       .handler = for_owner(phones, std::bind_front(send_for_owner, std::cref(phones)),
-                            PhoneStage::admitted)},
-  };
+  v1::WriteReceipt out = v1::receipt_of(outcome, watch.ms());
+  if (earlier) out.repeated = true;
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> phone_routes(Phones& phones) {
-  const std::vector<ApiRoute> at_counter = {
-      {.method = "POST",
-       .path = "/v1/phones",
-       /// The phone may then register its keys for ten minutes, or until the node restarts.
-       .summary = "Lets the phone of the person at the counter register its keys.",
-       .roles = {Role::data_officer},
-       .retry = Retry::kept_answer,
-       .members = {required(api::person_field()), required({"key"}), required({"form"})},
-       .answer = "registered:bool expires_ms:int",
-       .handler = std::bind_front(admit_phone, std::ref(phones))},
-      {.method = "GET",
-       .path = "/v1/phones/*",
-       /// `state` is `unknown`, `admitted` or `registered`.
-       .summary = "How far the registration of a phone is.",
-       .roles = {Role::clinician, Role::data_officer},
-       .retry = Retry::runs_again,
-       .answer = "state:'unknown'|'admitted'|'registered'",
-       .handler = std::bind_front(show_phone, std::ref(phones))},
-      {.method = "POST",
-       .path = "/v1/phones/query",
-       .summary = "The keys of a person.",
-       .roles = {Role::clinician, Role::data_officer},
-       .retry = Retry::runs_again,
-       .members = {required(api::person_field())},
-       .answer = "keys:[{key audience_name registered_ms:int attested_by_name}] access_height:int",
-       .handler = find_phone},
-      {.method = "POST",
-       .path = "/v1/phones/remove",
-       /// Removes the person's keys for all audiences. Repeat the request after an error.
-       .summary = "Removes all keys of a person.",
-       .roles = {Role::attestor, Role::data_officer},
-       .retry = Retry::kept_answer,
-       .members = {required(api::person_field()), required({"form"})},
-       .withdraws_right = true,
-       .answer = "removed:int height:int",
-       .handler = std::bind_front(remove_phone, std::ref(phones))},
-  };
-  return joined({at_counter, signing_routes(phones), my_policy_routes(phones)});
+  const std::vector<ApiRoute> routes = {
+      v1::route<v1::AdmitPhone>(std::bind_front(admit_phone, std::ref(phones))),
+      v1::route<v1::ShowPhone>(std::bind_front(show_phone, std::ref(phones))),
+      v1::route<v1::FindPhone>(find_phone),
+      v1::route<v1::RemovePhone>(std::bind_front(remove_phone, std::ref(phones))),
+      owner_route<v1::PrepareMyKeys>(phones, prepare_keys, PhoneStage::admitted),
+      owner_route<v1::PrepareMyRevocation>(
+          phones, prepare_request<contracts::ConsentRevoke, v1::PrepareMyRevocation::In>),
+      owner_route<v1::PrepareMyReview>(
+          phones, prepare_request<contracts::ClaimsRequestReview, v1::PrepareMyReview::In>),
+      owner_route<v1::PrepareMyWithdrawal>(
+          phones, prepare_request<contracts::ClaimsWithdraw, v1::PrepareMyWithdrawal::In>),
+      owner_route<v1::SendMyOperation>(phones, std::bind_front(send_for_owner, std::cref(phones)),
+                                       PhoneStage::admitted)};
+  return joined({routes, my_policy_routes(phones)});
 }
 
-ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) {
-  return [&phones, serve = std::move(handler),
-          at_least](const ApiCall& call) -> Result<std::string> {
-    auto owner = phones.owner_of(call.key);
-    if (!owner || (owner->admission && at_least == PhoneStage::registered)) {
-      return fail(Errc::not_authorized,
-                  "this key is not registered at this node for a person and the audience care; a "
-                  "key for an insurer only signs consents and requests to that insurer");
-    }
-    TRY(phones.count_request(owner->key));
-    TRY(check_key_works(call, *owner));
-    if (!contracts::may_act(contracts::standing_of(call.services.state(), call.services.self))) {
-      return fail(Errc::not_authorized, "this institution is suspended; ask at another counter");
-    }
-    // Such a node may not know that the key was removed, or that a stay was corrected.
-    if (const Health health = judge(call.node.monitor.facts()); !follows_chain(health)) {
-      return fail(Errc::busy, health.message);
-    }
-    TRY(call.node.index.wait_for_records());
-    // Stored, because a phone asks again and again.
-    TRY(owner->person, call.services.pseudonyms.find(owner->number, {.is_own = true}));
-    TRY(owner->records, shown_records(call.services, owner->person));
-    return serve(call, *owner);
-  };
+v1::OperationForPhone for_phone(const ApiCall& call, const ledger::Operation& operation,
+                                const InstitutionId& audience) {
+  return {.operation = *api::to_sign(call, operation).to_sign, .audience = audience};
+}
+
+Result<PhoneOwner> calling_owner(Phones& phones, const ApiCall& call, PhoneStage at_least) {
+  auto owner = phones.owner_of(call.key);
+  if (!owner || (owner->admission && at_least == PhoneStage::registered)) {
+    return fail(Errc::not_authorized,
+                "this key is not registered at this node for a person and the audience care; a "
+                "key for an insurer only signs consents and requests to that insurer");
+  }
+  TRY(phones.count_request(owner->key));
+  TRY(check_key_works(call, *owner));
+  if (!contracts::may_act(contracts::standing_of(call.services.state(), call.services.self))) {
+    return fail(Errc::not_authorized, "this institution is suspended; ask at another counter");
+  }
+  // Such a node may not know that the key was removed, or that a stay was corrected.
+  if (const Health health = judge(call.node.monitor.facts()); !follows_chain(health)) {
+    return fail(Errc::busy, health.message);
+  }
+  TRY(call.node.index.wait_for_records());
+  // Stored, because a phone asks again and again.
+  TRY(owner->person, call.services.pseudonyms.find(owner->number, {.is_own = true}));
+  TRY(owner->records, shown_records(call.services, owner->person));
+  return *std::move(owner);
 }
 
 }  // namespace baolian::node

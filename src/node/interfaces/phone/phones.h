@@ -38,7 +38,7 @@ struct PhoneOwner {
   contracts::SubjectId care;  ///< under which the key is registered
   PublicKey key;
   std::optional<Admission> admission;  ///< until the key is registered
-  Person person{};                     ///< for_owner() sets this and `records`
+  Person person{};                     ///< calling_owner() sets this and `records`
   RecordsOfVisits records{};
 };
 

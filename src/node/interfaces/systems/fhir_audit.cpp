@@ -9,9 +9,8 @@
 #include "crypto/hash.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
-#include "node/interfaces/systems/fhir_elements.h"
+#include "node/interfaces/systems/fhir_api.h"
 #include "node/interfaces/systems/fhir_routes.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 
@@ -171,47 +170,50 @@ Result<json> erasure_event(const Services& services, const json& row, const json
   return out;
 }
 
-Result<json> accesses_by_institution(const ApiCall& call, const json& body) {
+Result<json> accesses_by_institution(const ApiCall& call, const InstitutionId& id,
+                                     const audit::Window& window) {
   const Services& services = call.services;
-  TRY(const auto id, api::id_member<InstitutionId>(body, "institution"));
   if (!contracts::find_institution(services.state(), id)) {
     return fail(Errc::not_found, "the chain has no such institution");
   }
-  TRY(const audit::Window window, audit::read_window(body));
   const std::vector logs = {audit::log_of(ledger::LogKind::reads_by_institution, id),
                             audit::log_of(ledger::LogKind::denials_by_institution, id)};
   for (const ledger::LogId& list : logs) TRY(call.node.admit_list(call, list));
   const AccessList found = accesses_of(services.chain, logs, window.from, window.to);
-  json out = {{"accesses", accesses_json(services.state(), found)}, {"left_out", json::array()}};
-  audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
+  v1::AccessGaps gaps = gaps_of(found);
+  audit::add_unrecorded_denials(services.chain, window, gaps.left_out);
   if (is_authority(services, id))
-    out["left_out"].push_back(audit::left_out_row(services, "letters_and_decisions", id));
+    gaps.left_out.push_back(audit::left_out_row(services, "letters_and_decisions", id));
   const auto systems = contracts::stored_access_sources(services.state());
   if (std::ranges::count(systems, id, &contracts::AccessSourceState::institution) > 0) {
-    out["left_out"].push_back(audit::left_out_row(services, "reported_accesses", id));
+    gaps.left_out.push_back(audit::left_out_row(services, "reported_accesses", id));
   }
-  add_gaps(out, found);
+  json out = api::answer_json(gaps);
+  out["accesses"] = api::answer_json(accesses_answer(services.state(), found));
   return out;
 }
 
+bool is_later_page(const ApiCall& call) { return call.http.query.contains("from_ms"); }
+
 /// Puts the request as the auditor's question that has the same accesses.
-Result<json> ask_as_auditor(const std::vector<ApiRoute>& questions, const ApiCall& call) {
+Result<json> ask_as_auditor(const std::vector<ApiRoute>& questions, const ApiCall& call,
+                            const v1::SearchAuditEvents::In& in) {
   json body = call.body;
   if (body.count("person") + body.count("record") + body.count("institution") != 1) {
     return api::bad_body("give one of 'person', 'record' and 'institution'");
   }
-  if (call.http.query.contains("from_ms")) {
-    TRY(body["from_ms"], api::query_number(call.http, "from_ms", 0));
+  if (in.institution) return accesses_by_institution(call, *in.institution, audit::window_of(in));
+  if (is_later_page(call)) {
+    body["from_ms"] = in.from_ms;
     body.erase("request_id");  // that of the first page
   }
-  if (body.contains("institution")) return accesses_by_institution(call, body);
-  if (body.contains("person")) body["all"] = true;
+  if (in.person) body["all"] = true;
   net::HttpRequest http = call.http;
   for (const char* name : {"from_ms", "to_ms"}) {
     if (body.contains(name)) http.query[name] = body[name].dump();
   }
   std::vector<std::string> path = {"v1", "audit", "person"};
-  if (body.contains("record")) path = {"v1", "audit", "records", api::text_or(body, "record", "")};
+  if (in.record) path = {"v1", "audit", "records", *in.record};
   const auto route =
       std::ranges::find_if(questions, [&](const ApiRoute& one) { return one.has_path(path); });
   if (route == questions.end()) return api::bad_body("'record' is no id");
@@ -277,13 +279,13 @@ void warn_of_other_rows(const json& answer, SearchSet& out) {
   }
 }
 
-Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions,
-                                        const ApiCall& call) {
+Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions, const ApiCall& call,
+                                        const v1::SearchAuditEvents::In& in) {
   const Services& services = call.services;
-  TRY(const json answer, ask_as_auditor(questions, call));
+  TRY(const json answer, ask_as_auditor(questions, call, in));
   json person;
-  if (call.body.contains("person")) {
-    TRY(const std::string number, api::known_person(services, call.body));
+  if (in.person) {
+    TRY(const std::string number, v1::known_number_of(services, in.person));
     person = patient(services, number);
   }
   Addresses addresses;
@@ -294,7 +296,7 @@ Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions,
   const json rows_end = answer.value("reported_more_from_ms", json());
   json more = answer.at("more_from_ms");
   if (more.is_null() || (!rows_end.is_null() && rows_end < more)) more = rows_end;
-  TRY(const std::uint64_t page_ms, api::query_number(call.http, "from_ms", 0));
+  const std::uint64_t page_ms = is_later_page(call) ? in.from_ms : 0;
   SearchSet out;
   for (const json& access : answer.at("accesses")) {
     if (!rows_end.is_null() && access.at("time_ms") >= rows_end) continue;
@@ -322,19 +324,8 @@ Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions,
 namespace baolian::node {
 
 std::vector<ApiRoute> fhir_audit_routes(std::vector<ApiRoute> questions) {
-  return {{.method = "POST",
-           .path = "/v1/fhir/AuditEvent/_search",
-           /// Takes one of `person`, `record` and `institution`.
-           .summary = "Accesses about a person, to a record or by an institution, as FHIR.",
-           .roles = kAuditRoles,
-           .retry = Retry::runs_again,
-           .parameters = {{"from_ms", Field::number}},
-           .members = api::window_fields() +
-                      Fields{api::person_field(), {"record"}, {"institution"}, {"reason"}},
-           .in_upgrade_mode = true,
-           .content_type = r4::kContentType,
-           .answer = r4::kBundleMembers,
-           .handler = std::bind_front(r4::search_audit_events, std::move(questions))}};
+  return {v1::route<v1::SearchAuditEvents>(
+      std::bind_front(r4::search_audit_events, std::move(questions)))};
 }
 
 }  // namespace baolian::node

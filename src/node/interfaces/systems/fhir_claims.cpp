@@ -9,7 +9,7 @@
 #include "node/claims/insurer/desk/search.h"
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/payment_outbox.h"
-#include "node/interfaces/systems/fhir_elements.h"
+#include "node/interfaces/systems/fhir_api.h"
 #include "node/interfaces/systems/fhir_routes.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/api/api_json.h"
@@ -278,15 +278,14 @@ std::string next_page(const ApiCall& call, const FoundClaims& found) {
   return found.next ? call.http.path + "?after=" + found.next->hex() : "";
 }
 
-Result<std::string> search_responses(const ApiCall& call) {
+Result<std::string> search_responses(const ApiCall& call, const v1::FhirClaimSearch& in) {
   const Services& services = call.services;
   if (!api::is_own_kind(services, ledger::InstitutionKind::insurer) &&
       !api::is_own_kind(services, ledger::InstitutionKind::hospital) &&
       !api::is_own_kind(services, ledger::InstitutionKind::pharmacy)) {
     return fail(Errc::not_authorized, "only a claim's insurer and hospital have its payouts");
   }
-  TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
-  TRY(FoundClaims found, search_claims(call, after));
+  TRY(FoundClaims found, search_claims(call, in.terms, in.after.value_or(ClaimId{})));
   std::erase_if(found.claims, [&](const ClaimOfStay& one) {
     return one.claim.insurer() != services.self && one.claim.reporter != services.self;
   });
@@ -301,14 +300,13 @@ Result<std::string> search_responses(const ApiCall& call) {
   return std::move(out).text(next_page(call, found));
 }
 
-Result<std::string> search_explanations(const ApiCall& call) {
+Result<std::string> search_explanations(const ApiCall& call, const v1::FhirClaimSearch& in) {
   if (!api::is_own_kind(call.services, ledger::InstitutionKind::insurer)) {
     return fail(
         Errc::not_authorized,
         "only the insurer has the reasons of a decision; a hospital asks for ClaimResponse");
   }
-  TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
-  TRY(const FoundClaims found, search_claims(call, after));
+  TRY(const FoundClaims found, search_claims(call, in.terms, in.after.value_or(ClaimId{})));
   SearchSet out;
   for (const ClaimOfStay& one : found.claims) {
     if (one.claim.insurer() != call.services.self) continue;
@@ -332,35 +330,8 @@ Result<std::string> search_explanations(const ApiCall& call) {
 namespace baolian::node {
 
 std::vector<ApiRoute> fhir_claim_routes() {
-  constexpr Roles kInsurerRoles = {Role::claims_adjuster, Role::compliance, Role::auditor};
-  return {
-      {.method = "POST",
-       .path = "/v1/fhir/ClaimResponse/_search",
-       .summary = "State, payout and payment of claims, as FHIR.",
-       .roles = kInsurerRoles | Role::data_officer,
-       .retry = Retry::runs_again,
-       .parameters = {{"after"}},
-       .members = search_fields(),
-       .records_access = true,
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .content_type = r4::kContentType,
-       .answer = r4::kBundleMembers,
-       .handler = r4::search_responses},
-      {.method = "POST",
-       .path = "/v1/fhir/ExplanationOfBenefit/_search",
-       .summary = "Claims with items and reasons, as FHIR.",
-       .roles = kInsurerRoles,
-       .retry = Retry::runs_again,
-       .parameters = {{"after"}},
-       .members = search_fields(),
-       .records_access = true,
-       .allows_token = true,
-       .in_upgrade_mode = true,
-       .content_type = r4::kContentType,
-       .answer = r4::kBundleMembers,
-       .handler = r4::search_explanations},
-  };
+  return {v1::route<v1::SearchClaimResponses>(r4::search_responses),
+          v1::route<v1::SearchExplanations>(r4::search_explanations)};
 }
 
 }  // namespace baolian::node

@@ -31,8 +31,6 @@ json money(const Services& services, std::uint64_t minor, bool is_negative = fal
 std::string instant(const Services& services, TimeMs at);
 
 inline constexpr const char* kContentType = "application/fhir+json";
-inline constexpr const char* kBundleMembers =
-    "resourceType:'Bundle' type:'searchset' entry?:[object] link?:[object]";
 
 /// The Bundle that answers a search.
 class SearchSet {
@@ -41,7 +39,8 @@ class SearchSet {
   void add(json resource);
   /// Says that something is missing. `type`: an IssueType.
   void warn(std::string_view type, const std::string& text);
-  /// `next`: the target of the next page, or empty.
+  /// The JSON text of a v1::FhirBundle, without a copy of its entries. `next`: the target of the
+  /// next page, or empty.
   std::string text(const std::string& next) &&;
 
  private:

@@ -8,6 +8,7 @@
 #include "formats/input/table.h"
 #include "node/interfaces/systems/address_range.h"
 #include "node/interfaces/systems/tokens.h"
+#include "node/interfaces/systems/tokens_api.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/runtime/api/api.h"
 #include "node/runtime/api/api_json.h"
@@ -15,15 +16,12 @@
 namespace baolian::node {
 namespace {
 
-using nlohmann::json;
 /// The routes that allow tokens, by route_name().
 using TokenChoices = std::map<std::string, Roles>;
 
 constexpr std::uint32_t kTokenDaysMax = 366;
 
-Result<contracts::MemberState> read_token_member(const ApiCall& call) {
-  const Services& services = call.services;
-  TRY(const MemberId id, api::id_member<MemberId>(call.body, "member"));
+Result<contracts::MemberState> read_token_member(const Services& services, const MemberId& id) {
   const auto found = member_by_id(services.state(), services.self, id);
   if (!found || !found->is_valid_at(services.clock())) {
     return fail(Errc::not_found, "'member' is no valid member of this institution");
@@ -44,12 +42,12 @@ Result<contracts::MemberState> read_token_member(const ApiCall& call) {
   return *found;
 }
 
-Result<std::vector<std::string>> read_token_list(const json& body, const char* name) {
-  const json& list = api::list_member(body, name);
+Result<std::vector<std::string>> read_token_list(const std::vector<std::string>& list,
+                                                 const char* name) {
   if (list.empty() || list.size() > KeptToken::kListMax) {
     return api::bad_body(fmt::format("'{}' must have 1 to {} entries", name, KeptToken::kListMax));
   }
-  return list.get<std::vector<std::string>>();
+  return list;
 }
 
 Result<void> check_token_routes(const TokenChoices& choices, const contracts::MemberState& member,
@@ -69,25 +67,26 @@ Result<void> check_token_routes(const TokenChoices& choices, const contracts::Me
   return ok();
 }
 
-Result<KeptToken> read_new_token(const TokenChoices& choices, const ApiCall& call) {
+Result<KeptToken> read_new_token(const TokenChoices& choices, const ApiCall& call,
+                                 const v1::MakeToken::In& in) {
   KeptToken out;
-  TRY(const contracts::MemberState member, read_token_member(call));
+  TRY(const contracts::MemberState member, read_token_member(call.services, in.member));
   out.member = member.member.id;
-  TRY(out.name, api::text(call.body, "name"));
+  out.name = in.name;
   if (out.name.empty() || out.name.size() > KeptToken::kTextBytesMax ||
       input::printable(out.name) != out.name) {
     return api::bad_body("'name' must have 1 to 128 bytes and no invisible characters");
   }
-  TRY(out.routes, read_token_list(call.body, "routes"));
+  TRY(out.routes, read_token_list(in.routes, "routes"));
   TRY(check_token_routes(choices, member, out.routes));
-  TRY(out.networks, read_token_list(call.body, "networks"));
+  TRY(out.networks, read_token_list(in.networks, "networks"));
   for (std::size_t i = 0; i < out.networks.size(); ++i) {
     const std::string& network = out.networks[i];
     if (network.size() <= KeptToken::kTextBytesMax && AddressRange::parse(network)) continue;
     return api::bad_body(
         fmt::format("'networks[{}]' must be an IP address or a range such as 10.2.0.0/16", i));
   }
-  TRY(out.last_day, api::civil_day_or(call.body, "to", std::nullopt));
+  TRY(out.last_day, v1::day_of(in.to, "to"));
   const std::uint32_t today = api::civil_today(call.services);
   if (out.last_day < today || out.last_day > today + kTokenDaysMax) {
     return api::bad_body("'to' must be a day from today to " +
@@ -96,47 +95,44 @@ Result<KeptToken> read_new_token(const TokenChoices& choices, const ApiCall& cal
   return out;
 }
 
-Result<std::string> make_token(Tokens& tokens, const TokenChoices& choices, const ApiCall& call) {
-  TRY(const KeptToken token, read_new_token(choices, call));
+Result<v1::MakeToken::Out> make_token(Tokens& tokens, const TokenChoices& choices,
+                                      const ApiCall& call, const v1::MakeToken::In& in) {
+  TRY(const KeptToken token, read_new_token(choices, call, in));
   // A repeated request must not leave a second token that nobody knows of.
   TRY(const TokenId id, api::id_or(call.body, "request_id", crypto::random_id<TokenId>()));
   TRY(const std::string text, tokens.add(id, token));
   TRY(api::log_action(call.services, call.member, "token new", id.hex(),
                       "member " + token.member.hex()));
-  return json{{"id", id.hex()}, {"token", text}}.dump();
+  return v1::MakeToken::Out{.id = id, .token = text};
 }
 
-Result<std::string> list_tokens(const ApiCall& call) {
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  std::optional<TokenId> after;
-  if (call.http.query.contains("after")) {
-    TRY(after, api::query_after<TokenId>(call.http));
-  }
-  TRY(const auto rows, call.services.store.scan(kTokens, after, limit));
-  json out = {{"tokens", json::array()}, {"next", nullptr}};
+Result<v1::ListTokens::Out> list_tokens(const ApiCall& call, const v1::ListTokens::In& in) {
+  const std::size_t limit = std::min<std::size_t>(in.limit.value_or(api::kPageMax), api::kPageMax);
+  TRY(const auto rows, call.services.store.scan(kTokens, in.after, limit));
+  v1::ListTokens::Out out;
   for (const auto& [id, token] : rows) {
     const char* const by_day =
         token.last_day < api::civil_today(call.services) ? "expired" : "valid";
-    out["tokens"].push_back({{"id", id.hex()},
-                             {"name", token.name},
-                             {"member", token.member.hex()},
-                             {"routes", token.routes},
-                             {"networks", token.networks},
-                             {"to", contracts::civil_date_text(token.last_day)},
-                             {"state", token.is_ended ? "ended" : by_day},
-                             {"created_ms", token.created.value},
-                             {"last_used_ms", token.last_used.value},
-                             {"refused", token.refused}});
+    out.tokens.push_back({.id = id,
+                          .name = token.name,
+                          .member = token.member,
+                          .routes = token.routes,
+                          .networks = token.networks,
+                          .to = contracts::civil_date_text(token.last_day),
+                          .state = token.is_ended ? "ended" : by_day,
+                          .created_ms = token.created,
+                          .last_used_ms = token.last_used,
+                          .refused = token.refused});
   }
-  if (rows.size() == limit) out["next"] = rows.back().key.hex();
-  return out.dump();
+  if (rows.size() == limit) out.next = rows.back().key;
+  return out;
 }
 
-Result<std::string> end_token(Tokens& tokens, const ApiCall& call) {
-  TRY(const TokenId id, api::id_from<TokenId>(call.path[2], "the token"));
-  TRY(tokens.end(id));
-  TRY(api::log_action(call.services, call.member, "token end", id.hex(), ""));
-  return json{{"id", id.hex()}}.dump();
+Result<v1::EndToken::Out> end_token(Tokens& tokens, const ApiCall& call,
+                                    const v1::EndToken::In& in) {
+  TRY(tokens.end(in.token));
+  TRY(api::log_action(call.services, call.member, "token end", in.token.hex(), ""));
+  return v1::EndToken::Out{in.token};
 }
 
 }  // namespace
@@ -146,39 +142,9 @@ std::vector<ApiRoute> token_routes(Tokens& tokens, const std::vector<ApiRoute>& 
   for (const ApiRoute& route : others) {
     if (route.allows_token) choices.emplace(route_name(route), route.roles);
   }
-  return {
-      {.method = "POST",
-       .path = "/v1/tokens",
-       .summary = "Makes a token for a system. It is shown only once.",
-       .roles = {Role::security_admin},
-       .retry = Retry::runs_again,  // the answer is a secret
-       .members = {required({"member"}), required({"name"}), required({"routes", Field::texts}),
-                   required({"to"}), required({"networks", Field::texts})},
-       .in_upgrade_mode = true,
-       .answer = "id token",
-       .handler = std::bind_front(make_token, std::ref(tokens), choices)},
-      {.method = "GET",
-       .path = "/v1/tokens",
-       /// `last_used_ms` is 0 for an unused token. `refused` counts the requests outside the
-       /// token's limits.
-       .summary = "The tokens of this node and their use.",
-       .roles = {Role::security_admin, Role::audit_admin},
-       .retry = Retry::runs_again,
-       .parameters = {{"limit", Field::count}, {"after"}},
-       .in_upgrade_mode = true,
-       .answer = "tokens:[Token={id name member routes:[text] networks:[text] to "
-                 "state:'valid'|'expired'|'ended' created_ms:int last_used_ms:int refused:int}] "
-                 "next:text|null",
-       .handler = list_tokens},
-      {.method = "POST",
-       .path = "/v1/tokens/*/end",
-       .summary = "Ends a token.",
-       .roles = {Role::security_admin},
-       .retry = Retry::kept_answer,
-       .in_upgrade_mode = true,
-       .answer = "id",
-       .handler = std::bind_front(end_token, std::ref(tokens))},
-  };
+  return {v1::route<v1::MakeToken>(std::bind_front(make_token, std::ref(tokens), choices)),
+          v1::route<v1::ListTokens>(list_tokens),
+          v1::route<v1::EndToken>(std::bind_front(end_token, std::ref(tokens)))};
 }
 
 }  // namespace baolian::node

@@ -3,7 +3,6 @@
 /// past.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "node/persons/attestation/attestation_client.h"
@@ -22,20 +21,8 @@ class AttestationApi {
   std::vector<ApiRoute> enrolment_routes();
 
  private:
-  // api_attestation.cpp: at the attestor
-  Result<std::string> authorize(const ApiCall& call);
-  Result<std::string> take_list(const ApiCall& call);
-  Result<std::string> list_keys(const ApiCall& call);
-  Result<std::string> remove_key(const ApiCall& call);
-
   const Services& services_;
   AttestationClient& client_;
 };
-
-/// The "consents" of a person, and how many are left out.
-/// `sees_insurers`: whether the caller may know the person's insurers.
-Result<nlohmann::json> consents_json(const ApiCall& call, const std::string& person,
-                                     const std::optional<InstitutionId>& grantee,
-                                     bool sees_insurers);
 
 }  // namespace baolian::node

@@ -15,7 +15,6 @@
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/consents/enrolment_answer.h"
-#include "node/persons/consents/request_api.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/base/refusal.h"
@@ -59,34 +58,39 @@ std::optional<std::uint32_t> last_day_of_cover(const Services& services,
   return out;
 }
 
-Result<InstitutionId> read_grantee(const Services& services, const json& body) {
-  TRY(const InstitutionId out, id_member<InstitutionId>(body, "grantee"));
-  if (services.state().read(contracts::keys::institution(out))) return out;
+Result<InstitutionId> read_grantee(const Services& services,
+                                   const std::optional<InstitutionId>& grantee) {
+  if (!grantee) return bad_body("'grantee' must be a text");
+  if (services.state().read(contracts::keys::institution(*grantee))) return *grantee;
   return bad_body("'grantee' is no institution of this chain");
 }
 
-Result<void> read_limits(const json& body, std::vector<contracts::Purpose>& purposes,
+Result<void> read_limits(const v1::ScopeInput& in, std::vector<contracts::Purpose>& purposes,
                          std::vector<contracts::RecordClass>& classes, contracts::Level& level) {
-  TRY(purposes, enum_set<contracts::Purpose>(body, "purposes"));
-  TRY(classes, enum_set<contracts::RecordClass>(body, "classes"));
-  TRY(const std::uint64_t highest, number_or(body, "level_max", 3, 1, 5));
+  const json lists = answer_json(in);
+  TRY(purposes, enum_set<contracts::Purpose>(lists, "purposes"));
+  TRY(classes, enum_set<contracts::RecordClass>(lists, "classes"));
+  TRY(const std::uint64_t highest, v1::number_or(in.level_max, "level_max", 3, 1, 5));
   level = static_cast<contracts::Level>(highest);
   return ok();
 }
 
-Result<AgreedScope> read_scope(const Services& services, const json& body) {
+Result<AgreedScope> read_scope(const Services& services,
+                               const std::optional<InstitutionId>& grantee,
+                               const v1::ScopeInput& in,
+                               const std::optional<std::string>& last_day) {
   AgreedScope out;
-  TRY(out.grantee, read_grantee(services, body));
-  TRY(read_limits(body, out.purposes, out.classes, out.level));
-  TRY(const std::uint32_t to, civil_day_or(body, "to", std::nullopt));
+  TRY(out.grantee, read_grantee(services, grantee));
+  TRY(read_limits(in, out.purposes, out.classes, out.level));
+  TRY(const std::uint32_t to, v1::day_of(last_day, "to"));
   if (to < civil_today(services)) return bad_body("'to' is the last day and lies in the past");
   out.to = day_start(services, to + 1);
   return out;
 }
 
-Result<std::optional<std::string>> read_guardian(const Services& services, const json& body,
+Result<std::optional<std::string>> read_guardian(const Services& services,
+                                                 std::string_view guardian,
                                                  const std::string& person) {
-  const std::string guardian = text_or(body, "guardian", "");
   if (guardian.empty()) return std::optional<std::string>{};
   const auto& systems = services.genesis.person_id_systems;
   const auto number = read_person_number(guardian, systems);
@@ -104,9 +108,8 @@ Result<std::optional<std::string>> read_guardian(const Services& services, const
   return std::optional(number->number);
 }
 
-Result<std::string> read_one_time_code(const json& object) {
-  const std::string typed = text_or(object, "code", "");
-  if (typed.empty()) return typed;
+Result<std::string> read_one_time_code(std::string_view typed) {
+  if (typed.empty()) return std::string();
   TRY(CodeText code, read_code(typed));
   return std::move(code.symbols);
 }
@@ -152,7 +155,7 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
   out.employee = {
       call.services.self, call.member.member.id,
       in.employee_signs && !out.person_signs ? SignedBy::member : SignedBy::institution};
-  TRY(std::string code, read_one_time_code(v1::object_with("code", in.code)));
+  TRY(std::string code, read_one_time_code(in.code.value_or("")));
   out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),
                         call.member.member.signing_key);
   const KeptForm& form = out.kept.forms.front();
@@ -180,23 +183,25 @@ v1::WrittenOrToSign for_employee(const ApiCall& call, const ledger::Operation& o
   return out;
 }
 
-void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out) {
+v1::ConsentEffects consent_effects(const Services& services, const ledger::Receipt& receipt) {
+  v1::ConsentEffects out;
   const auto given = contracts::find_event<contracts::ConsentGiven>(receipt);
   if (const auto consent =
           given ? contracts::find_consent(services.state(), given->consent) : std::nullopt) {
-    out["to"] = contracts::civil_date_text(contracts::civil_day(
-        TimeMs{consent->terms.to.value - 1}, services.genesis.utc_offset_minutes));
+    out.to = contracts::civil_date_text(contracts::civil_day(TimeMs{consent->terms.to.value - 1},
+                                                             services.genesis.utc_offset_minutes));
     if (!given->subject.is_care())
-      out["serves_policy"] = last_day_of_cover(services, given->subject).has_value();
+      out.serves_policy = last_day_of_cover(services, given->subject).has_value();
   }
   const auto revoked = contracts::find_event<contracts::ConsentRevoked>(receipt);
-  if (!revoked) return;
+  if (!revoked) return out;
   const TimeMs now = services.chain.header(services.chain.height())->timestamp;
   std::size_t others = 0;
   services.consents.for_each(revoked->subject, [&](const contracts::ConsentState& consent) {
     if (consent.terms.grantee == revoked->grantee && is_effective(consent, now)) ++others;
   });
-  if (others > 0) out["other_consents"] = others;
+  if (others > 0) out.other_consents = others;
+  return out;
 }
 
 ShownForms shown_enrolment(const contracts::PoliciesEnrol& content, const KeptForms& forms,

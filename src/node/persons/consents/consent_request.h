@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "node/persons/attestation/attestation_client.h"
+#include "node/persons/consents/request_api.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
@@ -17,7 +18,6 @@ namespace baolian::node::v1 {
 struct AttestedPolicy;
 struct Attestations;
 struct EnrolledIds;
-struct EvidenceInput;
 }  // namespace baolian::node::v1
 
 namespace baolian::node::api {
@@ -37,19 +37,25 @@ std::uint32_t last_day_of_consent(const Services& services, std::uint32_t cover_
 std::optional<std::uint32_t> last_day_of_cover(const Services& services,
                                                const contracts::SubjectId& subject);
 
-/// Reads "grantee", an institution of this chain.
-Result<InstitutionId> read_grantee(const Services& services, const json& body);
+/// The input "grantee", an institution of this chain.
+Result<InstitutionId> read_grantee(const Services& services,
+                                   const std::optional<InstitutionId>& grantee);
 /// Reads what a consent allows.
-Result<void> read_limits(const json& body, std::vector<contracts::Purpose>& purposes,
+Result<void> read_limits(const v1::ScopeInput& in, std::vector<contracts::Purpose>& purposes,
                          std::vector<contracts::RecordClass>& classes, contracts::Level& level);
-/// Reads "grantee", "purposes", "classes", "level_max" and "to", the last civil day.
-Result<AgreedScope> read_scope(const Services& services, const json& body);
+/// `last_day`: the input "to".
+Result<AgreedScope> read_scope(const Services& services,
+                               const std::optional<InstitutionId>& grantee,
+                               const v1::ScopeInput& in,
+                               const std::optional<std::string>& last_day);
 
-/// The person id in "guardian", if present. It must belong to an adult other than the person.
-Result<std::optional<std::string>> read_guardian(const Services& services, const json& body,
+/// The person id in the input "guardian", unless that is empty. It must belong to an adult other
+/// than the person.
+Result<std::optional<std::string>> read_guardian(const Services& services,
+                                                 std::string_view guardian,
                                                  const std::string& person);
-/// The one-time code in "code"; empty if missing. Returns: Errc::bad_argument for a typing error.
-Result<std::string> read_one_time_code(const json& object);
+/// The input "code"; empty if that is. Returns: Errc::bad_argument for a typing error.
+Result<std::string> read_one_time_code(std::string_view typed);
 
 /// What the caller does, as the staff log names it.
 struct StaffAction {
@@ -84,9 +90,7 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
 /// As to_sign(), with a fresh nonce of the caller's key.
 v1::WrittenOrToSign for_employee(const ApiCall& call, const ledger::Operation& operation);
 
-/// Adds "to" and, for an insurer, "serves_policy" of a new consent, or "other_consents" if other
-/// consents outlast a revocation.
-void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out);
+v1::ConsentEffects consent_effects(const Services& services, const ledger::Receipt& receipt);
 
 /// The forms of an enrolment as they are shown to an attestor.
 ShownForms shown_enrolment(const contracts::PoliciesEnrol& content, const KeptForms& forms,

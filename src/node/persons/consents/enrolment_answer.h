@@ -9,16 +9,11 @@ RECORD(AttestedPolicy,
     (PolicyId, policy, "its id"),
     (std::string, state, "the attestor's answer"),
     (Omitted<std::string>, reason, "unless it is confirmed"));
+using EnrolmentLine = Named<"EnrolmentLine", AttestedPolicy>;
 
-struct Attestations {
-  std::vector<AttestedPolicy> lines = {};
-  bool attested = false;
-
-  FIELDS(Attestations){
-      SHAPED_FIELD(lines, "[EnrolmentLine]", "one for each policy"),
-      FIELD(attested, "all are confirmed"),
-  };
-};
+RECORD(Attestations,
+    (std::vector<EnrolmentLine>, lines, "one for each policy"),
+    (bool, attested, "all are confirmed"));
 
 RECORD(EnrolledIds,
     (std::vector<PolicyId>, policies, "in the order of the list"),

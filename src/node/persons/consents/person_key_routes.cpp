@@ -7,21 +7,19 @@
 #include "core/clock.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/shown_persons.h"
+#include "node/persons/consents/attestation_api.h"
 #include "node/persons/consents/consent_request.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 
 namespace baolian::node {
 
-using api::json;
 using contracts::ConsentRegisterKey;
 
 namespace {
 
 /// Reads the audience: "care" or the id of an insurer.
-Result<InstitutionId> read_audience(const json& body) {
-  const std::string audience = api::text_or(body, "audience", "care");
+Result<InstitutionId> read_audience(const std::string& audience) {
   if (audience == "care") return InstitutionId{};
   return api::id_from<InstitutionId>(audience, "'audience'");
 }
@@ -59,9 +57,9 @@ Result<bool> is_by_employee(const ApiCall& call, const ledger::Operation& operat
   return true;
 }
 
-Result<ledger::Operation> read_operation(const ApiCall& call, const RequestId& id) {
-  const json& body = call.body;
-  TRY(const std::uint64_t kind, api::number_or(body, "kind", 0, 1, UINT16_MAX));
+Result<ledger::Operation> read_operation(const ApiCall& call, const v1::CosignedInput& in,
+                                         const RequestId& id) {
+  const std::uint64_t kind = in.kind;
   if (!may_be_cosigned(kind)) return api::bad_body("'kind' is none that a person cosigns");
   if (kind != static_cast<std::uint16_t>(contracts::AccountsSettle::kKind)) {
     TRY(Roles({Role::clinician, Role::claims_adjuster, Role::data_officer}).require(call.member));
@@ -73,12 +71,11 @@ Result<ledger::Operation> read_operation(const ApiCall& call, const RequestId& i
   ledger::Operation out;
   out.kind = static_cast<std::uint16_t>(kind);
   out.request_id = id;
-  TRY(out.content, api::hex_member(body, "content"));
-  const json& list = api::list_member(body, "cosignatures");
-  if (list.empty() || list.size() > 4) {
+  TRY(out.content, from_hex(in.content));
+  if (in.cosignatures.empty() || in.cosignatures.size() > 4) {
     return api::bad_body("'cosignatures' must be a list of 1 to 4");
   }
-  TRY(out.cosignatures, api::read_cosignatures(list));
+  TRY(out.cosignatures, api::read_cosignatures(in.cosignatures));
   // The payer's countersignature covers the employee, and this node asks for it only after its
   // checks of that employee's request.
   if (const auto settle = contracts::content_of<contracts::AccountsSettle>(out)) {
@@ -127,25 +124,29 @@ api::StaffAction action_of(const ApiCall& call, const ledger::Operation& operati
   return {call, "consent confirm", ""};
 }
 
-Result<std::string> register_person_key(const ApiCall& call) {
+Result<v1::RegisterPersonKey::Out> register_person_key(const ApiCall& call,
+                                                       const v1::RegisterPersonKey::In& in) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const auto before, api::written_before<ConsentRegisterKey>(call.services, id));
-  if (before) return api::write_fields(*before, watch.ms()).dump();
-  TRY(const std::string person, api::person_number(call.services, call.body));
-  TRY(const InstitutionId audience, read_audience(call.body));
-  TRY(const std::string reference, api::form_reference(call.body));
+  if (before)
+    return v1::RegisterPersonKey::Out{.written = api::receipt_of(*before, watch.ms()),
+                                      .request_id = id};
+  TRY(const std::string person, v1::number_of(call.services, in.person));
+  TRY(const InstitutionId audience, read_audience(in.audience.value_or("care")));
+  TRY(const std::string reference, api::form_reference(v1::object_with("form", in.form)));
   ConsentRegisterKey content;
   TRY(const Person holder, call.services.pseudonyms.find(person, {.audience = audience}));
   TRY(content.subject, subject_of_key(call.services, holder, audience));
-  TRY(content.key, api::id_member<PublicKey>(call.body, "key"));
+  if (!in.key) return api::bad_body("'key' must be a text");
+  content.key = in.key;
   const KeptForms forms =
       taken_form(ConsentId{}, person, reference, call.member.member.signing_key);
   content.evidence = commitment_of(forms.forms.front());
   call.services.forms.keep(forms);
   ledger::Operation operation = contracts::make_operation(content, id);
   ShownForms asked = shown(forms);
-  TRY(asked.forms.front().code, api::read_one_time_code(call.body));
+  TRY(asked.forms.front().code, api::read_one_time_code(in.code));
   AttestationClient& client = call.node.attestation;
   const bool is_own_counter =
       asked.forms.front().code.empty() && client.attestor().may_attest_for(audience);
@@ -160,14 +161,15 @@ Result<std::string> register_person_key(const ApiCall& call) {
       action.step(is_own_counter ? client.attestor().sign_own(operation, asked)
                                  : client.ask(operation, asked)));
   operation.cosignatures.push_back(cosignature);
-  return api::to_sign(call, operation).dump();
+  return v1::RegisterPersonKey::Out{.request_id = id,
+                                    .to_sign = api::to_sign(call, operation).to_sign};
 }
 
-Result<std::string> send_cosigned(const ApiCall& call) {
+Result<v1::SendCosigned::Out> send_cosigned(const ApiCall& call, const v1::SendCosigned::In& in) {
   const Stopwatch watch;
   call.is_signed_by_person = true;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(ledger::Operation operation, read_operation(call, id));
+  TRY(ledger::Operation operation, read_operation(call, in, id));
   TRY(std::optional<api::Earlier> earlier, api::find_earlier(call.services, id));
   const bool repeated = earlier.has_value();
   if (repeated && (earlier->operation.kind != operation.kind ||
@@ -184,48 +186,24 @@ Result<std::string> send_cosigned(const ApiCall& call) {
     earlier = {std::move(outcome), ledger::Operation{}};
   }
   const OperationOutcome& outcome = earlier->outcome;
-  json out = api::write_fields(outcome, watch.ms());
-  if (repeated) out["repeated"] = true;
+  v1::SendCosigned::Out out{.written = v1::receipt_of(outcome, watch.ms())};
+  if (repeated) out.written.repeated = true;
   if (const auto asked = contracts::find_event<contracts::ReviewRequested>(outcome.receipt)) {
-    out["due_ms"] = asked->due.value;
+    out.due_ms = asked->due;
   }
   if (const auto given = contracts::find_event<contracts::ConsentGiven>(outcome.receipt)) {
-    out["consent"] = given->consent.hex();
-    out["attestation"] = std::string(enum_name(given->attestation));
+    out.consent = given->consent;
+    out.attestation = std::string(enum_name(given->attestation));
   }
-  api::add_consent_effects(call.services, outcome.receipt, out);
-  return out.dump();
+  out.effects = api::consent_effects(call.services, outcome.receipt);
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> person_key_routes() {
-  return {
-      {.method = "POST",
-       .path = "/v1/person-keys",
-       /// `audience` is `care` or an insurer's id.
-       .summary = "Prepares the registration of the key of a person.",
-       .roles = {Role::data_officer},
-       .retry = Retry::by_operation,
-       .members = {required(api::person_field()),
-                   {"audience"},
-                   {"key"},
-                   {"form"},
-                   {"code"},
-                   {"person_signs", Field::flag}},
-       .answer = "...Written? request_id to_sign?:ToSign",
-       .handler = register_person_key},
-      {.method = "POST",
-       .path = "/v1/operations",
-       /// A compliance officer may send only the confirmation of a monthly account.
-       .summary = "Sends an operation that a person or an employee has signed.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer, Role::compliance},
-       .retry = Retry::by_operation,
-       .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
-       .answer = "...Written consent? attestation? due_ms?:int to? serves_policy?:bool "
-                 "other_consents?:int",
-       .handler = send_cosigned},
-  };
+  return {v1::route<v1::RegisterPersonKey>(register_person_key),
+          v1::route<v1::SendCosigned>(send_cosigned)};
 }
 
 }  // namespace baolian::node

@@ -13,6 +13,17 @@ RECORD(EvidenceInput,
     (bool, person_signs, "prepares the operation for the person's own key"),
     (bool, employee_signs, "prepares the operation for the caller's own key"));
 
+RECORD(ScopeInput,
+    (std::vector<std::string>, purposes, "for what the grantee may read, such as HPAYMT or TREAT"),
+    (std::vector<std::string>, classes, "of the records, such as bill"),
+    (std::optional<std::uint64_t>, level_max, "highest level included, 1 to 5; default: 3"));
+
+RECORD(ConsentEffects,
+    (Omitted<std::string>, to, "last day of a new consent"),
+    (Omitted<bool>, serves_policy,
+     "of a new consent to an insurer: the person has a policy there"),
+    (Omitted<std::uint64_t>, other_consents, "to the same grantee, which outlast a revocation"));
+
 RECORD(ClaimRequest,
     (ClaimId, claim, "id of the claim", .place = Place::path, .is_also_in_body = true),
     (Inline<EvidenceInput>, evidence, ""));

@@ -23,17 +23,13 @@ Result<v1::WrittenOrToSign> write_request(const ApiCall& call, const v1::Evidenc
   const Stopwatch watch;
   TRY(const RequestId id, own_id ? Result<RequestId>(*own_id) : request_id(call, call.body));
   TRY(std::optional<Written<Content>> written, written_before<Content>(services, id));
-  v1::WrittenOrToSign out{.request_id = id};
   if (!written) {
     const StaffAction action{call, command, about.hex()};
     TRY(const RequestEvidence evidence, take_evidence(action, in, about));
     content.evidence = commitment_of(evidence.kept.forms.front());
     content.employee = evidence.employee;
     ledger::Operation operation = contracts::make_operation(content, id);
-    if (evidence.person_signs) {
-      out.to_sign = to_sign(call, operation).at("to_sign");
-      return out;
-    }
+    if (evidence.person_signs) return to_sign(call, operation);
     const bool has_code = !evidence.forms.forms.front().code.empty();
     if (needs_attestor || has_code) {
       TRY(const auto cosignature,
@@ -41,21 +37,15 @@ Result<v1::WrittenOrToSign> write_request(const ApiCall& call, const v1::Evidenc
       operation.cosignatures.push_back(cosignature);
     }
     if (evidence.employee.signed_by == contracts::SignedBy::member) {
-      const json prepared = for_employee(call, operation);
-      out.to_sign = prepared.at("to_sign");
-      out.nonce = text_or(prepared, "nonce", "");
-      return out;
+      return for_employee(call, operation);
     }
     TRY(auto outcome, action.step(send(services, std::move(operation))));
     written = {std::move(outcome), std::move(content), /*repeated=*/false};
   }
-  out.written = v1::receipt_of(written->outcome, watch.ms());
-  if (written->repeated) out.written->repeated = true;
+  v1::WrittenOrToSign out{.written = receipt_of(*written, watch.ms()), .request_id = id};
   const auto asked = contracts::find_event<contracts::ReviewRequested>(written->outcome.receipt);
   if (asked) out.due_ms = asked->due;
-  json effects = json::object();
-  add_consent_effects(services, written->outcome.receipt, effects);
-  read_member(effects, "other_consents", out.other_consents);
+  out.other_consents = consent_effects(services, written->outcome.receipt).other_consents;
   return out;
 }
 

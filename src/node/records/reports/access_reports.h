@@ -4,6 +4,7 @@
 
 #include <atomic>
 
+#include "node/records/reports/report_api.h"
 #include "node/records/reports/report_sender.h"
 #include "node/records/reports/reported_lists.h"
 #include "node/runtime/api/api_route.h"
@@ -66,13 +67,9 @@ class AccessReports {
 
 /// `reports` must outlive the routes.
 std::vector<ApiRoute> access_report_routes(AccessReports& reports);
-/// The log in the body of a request, with the parameters `columns`, `rows` and `sheet`.
-Result<access_log::Log> log_of_request(const ApiCall& call);
-/// Adds kRejectedMembers if there are such lines; their file only for `unreadable_file=1`.
-void add_rejected_lines(const ApiCall& call, const access_log::RejectedLines& rejected,
-                        nlohmann::json& answer);
-inline constexpr const char* kRejectedMembers =
-    " unreadable_lines?:[{line:int reason}] unreadable_base64?";
+/// The log in the body of a request.
+Result<access_log::Log> log_of_request(const ApiCall& call, const v1::LogFileInput& in);
+v1::UnreadableLines unreadable_lines(const access_log::RejectedLines& rejected, bool with_file);
 std::string sender_of_request(const ApiCall& call);
 /// The system in the path. Returns: Errc::not_found.
 Result<SystemView> system_of_request(const KeptLogs& logs, const ApiCall& call);

@@ -12,9 +12,9 @@ namespace {
 
 using api::json;
 
-json outcome_with_issue(const char* severity, const char* code, const std::string& text) {
-  const json issue = {{"severity", severity}, {"code", code}, {"diagnostics", text}};
-  return {{"resourceType", "OperationOutcome"}, {"issue", json::array({issue})}};
+v1::FhirOutcome outcome_with_issue(const char* severity, const char* code,
+                                   const std::string& text) {
+  return {.resourceType = "OperationOutcome", .issue = {{severity, code, text}}};
 }
 
 /// Empty if the event is taken.
@@ -34,24 +34,29 @@ bool is_fhir_client(const net::HttpRequest& request) {
   return names_fhir("accept") || names_fhir("content-type") || request.query.contains("_format");
 }
 
-Result<std::string> audit_capabilities(const ApiCall& call) {
-  json out = json::parse(R"({
-    "resourceType": "CapabilityStatement", "status": "active", "kind": "instance",
-    "fhirVersion": "4.0.1", "format": ["json"],
-    "implementation": {"description": "Takes the AuditEvents of one system"},
-    "rest": [{"mode": "server", "interaction": [{"code": "batch"}, {"code": "transaction"}],
-              "resource": [{"type": "AuditEvent", "interaction": [{"code": "create"}]}]}]})");
-  out["date"] = contracts::civil_date_text(api::civil_today(call.services));
-  out["software"] = {{"name", "baolian"}, {"version", version_number()}};
-  return out.dump();
+Result<v1::ShowAuditCapabilities::Out> audit_capabilities(const ApiCall& call,
+                                                          const v1::ShowAuditCapabilities::In&) {
+  v1::ShowAuditCapabilities::Out out{
+      .resourceType = "CapabilityStatement",
+      .status = "active",
+      .kind = "instance",
+      .date = contracts::civil_date_text(api::civil_today(call.services)),
+      .fhirVersion = "4.0.1",
+      .format = {"json"}};
+  out.software = {{"name", "baolian"}, {"version", version_number()}};
+  out.implementation = {{"description", "Takes the AuditEvents of one system"}};
+  out.rest.push_back(json::parse(R"({
+    "mode": "server", "interaction": [{"code": "batch"}, {"code": "transaction"}],
+    "resource": [{"type": "AuditEvent", "interaction": [{"code": "create"}]}]})"));
+  return out;
 }
 
-std::string outcome_of_create(const ApiCall& call, const access_log::Log& log,
-                              const std::string& counts) {
-  json out = outcome_with_issue("information", "informational", counts);
+v1::FhirOutcome outcome_of_create(const ApiCall& call, const access_log::Log& log,
+                                  const std::string& counts) {
+  v1::FhirOutcome out = outcome_with_issue("information", "informational", counts);
   if (log.lines.size() == 1 && refusal_of_event(call.services, log.lines.at(0)).empty())
-    out["id"] = log.lines.at(0).event.hex();
-  return out.dump();
+    out.id = log.lines.at(0).event;
+  return out;
 }
 
 Result<std::string> response_to_batch(const ApiCall& call, const access_log::Log& log) {
@@ -66,7 +71,7 @@ Result<std::string> response_to_batch(const ApiCall& call, const access_log::Log
         response = {{"status", "201 Created"}, {"location", "AuditEvent/" + line->event.hex()}};
       } else if (log.batch == "batch") {
         response = {{"status", "400 Bad Request"},
-                    {"outcome", outcome_with_issue("error", "invalid", refusal)}};
+                    {"outcome", api::answer_json(outcome_with_issue("error", "invalid", refusal))}};
       } else {
         return api::bad_body(std::string("entry ")
                                  .append(std::to_string(place))

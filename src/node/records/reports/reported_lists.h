@@ -4,19 +4,13 @@
 /// Threads: safe for concurrent use; not for the event loop.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "node/records/reports/misreported_rows.h"
+#include "node/records/reports/reported_rows.h"
 
 namespace baolian::node {
 
-/// Members of an answer with a person's list, for ApiRoute::answer.
-inline constexpr const char* kReportedMembers =
-    " reported?:[ReportedRow] reported_listed?:int reported_more_from_ms?:int "
-    "systems?:[ReportingSystem] hospitals_without_log?:int";
-
-nlohmann::json reported_row_json(const Services& services, const FoundRow& found);
-nlohmann::json system_json(const Services& services, const contracts::AccessSourceState& source);
+v1::ShownReportedRow reported_row(const Services& services, const FoundRow& found);
+v1::ShownSystem shown_system(const Services& services, const contracts::AccessSourceState& source);
 
 class ReportedLists {
  public:
@@ -32,9 +26,10 @@ class ReportedLists {
 
   /// Returns: as ReportIndex::find().
   Result<List> find(const std::string& person, TimeMs from, TimeMs to);
-  /// Adds kReportedMembers, and what the list lacks to "left_out". Without `with_listed`, rows of
-  /// searches are only counted.
-  void add_to(nlohmann::json& answer, const List& list, bool with_listed) const;
+  /// Adds what the list lacks to `left_out`. Without `with_listed`, rows of searches are only
+  /// counted.
+  v1::ReportedAccesses shown(const List& list, bool with_listed,
+                             std::vector<v1::LeftOutRow>& left_out) const;
 
  private:
   const Services& services_;

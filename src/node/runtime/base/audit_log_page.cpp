@@ -1,7 +1,6 @@
 #include "node/runtime/base/audit_log_page.h"
 
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "contracts/codes.h"
 #include "contracts/events.h"
@@ -10,8 +9,6 @@
 
 namespace baolian::node {
 namespace {
-
-using nlohmann::json;
 
 std::string outcome_of(const ledger::OperationRow& row) {
   if (row.status != ledger::ReceiptStatus::applied) {
@@ -45,7 +42,7 @@ std::optional<ClaimId> filed_claim(const std::vector<ledger::OperationLeaf>& lea
 }
 
 void add_claims(const ledger::Chain& chain, const std::vector<ledger::PositionedEntry>& found,
-                json& entries) {
+                std::vector<v1::ShownLogEntry>& entries) {
   std::vector<ledger::OperationLeaf> leaves;
   Height loaded;  // block 0 has no entries
   for (std::size_t i = 0; i < found.size(); ++i) {
@@ -54,8 +51,7 @@ void add_claims(const ledger::Chain& chain, const std::vector<ledger::Positioned
       leaves = chain.leaves(entry.height);
       loaded = entry.height;
     }
-    const auto claim = filed_claim(leaves, entry);
-    entries[i]["claim"] = claim ? json(claim->hex()) : json(nullptr);
+    entries[i].claim.emplace(filed_claim(leaves, entry));
   }
 }
 
@@ -79,35 +75,28 @@ std::vector<OperationView> views_of(const ledger::Chain& chain,
   return out;
 }
 
-std::string log_page_json(const ledger::Chain& chain, const LogPageQuery& query) {
+v1::LogPage log_page(const ledger::Chain& chain, const LogPageQuery& query) {
   const auto found = chain.log_entries(query.log, query.from, query.to, query.after, query.limit);
   const auto views = views_of(chain, found);
-  json entries = json::array();
+  v1::LogPage out{.list = {std::string(enum_name(query.log.kind)), query.log.id,
+                           chain.log_frontier(query.log).count},
+                  .first_index_here = chain.first_log_index(query.log)};
   for (std::size_t i = 0; i < found.size(); ++i) {
     const auto& [index, entry] = found[i];
-    entries.push_back({{"index", index},
-                       {"time_ms", entry.time.value},
-                       {"height", entry.height.value},
-                       {"leaf", entry.operation},
-                       {"operation", views[i].operation},
-                       {"outcome", views[i].outcome},
-                       {"institution_name", views[i].institution}});
+    out.entries.push_back({.index = index,
+                           .time_ms = entry.time,
+                           .height = entry.height,
+                           .leaf = entry.operation,
+                           .operation = views[i].operation,
+                           .outcome = views[i].outcome,
+                           .institution_name = views[i].institution});
   }
-  if (query.log.kind == ledger::LogKind::claims_of_insurer) add_claims(chain, found, entries);
-  json next = nullptr;
-  if (found.size() == query.limit && query.limit > 0) next = found.back().index + 1;
-  json left_out = json::array();
+  if (query.log.kind == ledger::LogKind::claims_of_insurer) add_claims(chain, found, out.entries);
+  if (found.size() == query.limit && query.limit > 0) out.next = found.back().index + 1;
   if (query.log.kind == ledger::LogKind::reads_at_institution) {
-    left_out = {{{"what", "reads_of_copies"}}, {{"what", "letters_and_decisions"}}};
+    out.left_out = {{.what = "reads_of_copies"}, {.what = "letters_and_decisions"}};
   }
-  return json{{"kind", std::string(enum_name(query.log.kind))},
-              {"id", query.log.id.hex()},
-              {"count", chain.log_frontier(query.log).count},
-              {"first_index_here", chain.first_log_index(query.log)},
-              {"entries", entries},
-              {"left_out", left_out},
-              {"next", next}}
-      .dump();
+  return out;
 }
 
 }  // namespace baolian::node

@@ -10,6 +10,38 @@
 #include <vector>
 
 #include "ledger/chain/chain.h"
+#include "node/runtime/api/record.h"
+
+namespace baolian::node::v1 {
+
+RECORD(ShownChainList,
+    (std::string, kind, "of the complete list"),
+    (Hash, id, "what the list is about"),
+    (std::uint64_t, count, "its entries now"));
+using ChainList = Named<"ChainList", ShownChainList>;
+
+RECORD(ShownLogEntry,
+    (std::uint64_t, index, "its position in the list"),
+    (TimeMs, time_ms, "of its block"),
+    (Height, height, "of its block"),
+    (std::uint64_t, leaf, "its place in the block"),
+    (std::string, operation, "name of its kind"),
+    (std::string, outcome, "names of its events, or the code of its rejection"),
+    (std::string, institution_name, "of the sender"),
+    (Omitted<std::optional<ClaimId>>, claim,
+     "in the list of an insurer's claims; null if this node lacks the block"));
+using LogEntry = Named<"LogEntry", ShownLogEntry>;
+
+RECORD(LogGap, (std::string, what, "a code for what the list lacks"));
+
+RECORD(LogPage,
+    (Inline<ShownChainList>, list, ""),
+    (std::uint64_t, first_index_here, "this node lacks the entries before it"),
+    (std::vector<LogEntry>, entries, "the oldest first"),
+    (std::vector<LogGap>, left_out, "what such a list never has"),
+    (std::optional<std::uint64_t>, next, "`after` of the next page"));
+
+}  // namespace baolian::node::v1
 
 namespace baolian::node {
 
@@ -34,8 +66,7 @@ struct LogPageQuery {
   std::size_t limit = 0;    ///< maximum number of entries
 };
 
-/// The response of GET /v1/audit/log (docs/integrate/api.md). `count` is the current length of the
-/// log.
-std::string log_page_json(const ledger::Chain& chain, const LogPageQuery& query);
+/// The answer of GET /v1/audit/log (docs/integrate/api.md).
+v1::LogPage log_page(const ledger::Chain& chain, const LogPageQuery& query);
 
 }  // namespace baolian::node
