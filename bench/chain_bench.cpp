@@ -23,6 +23,7 @@
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "node/consortium/maintenance/reindex.h"
+#include "node/runtime/api/api_answer.h"
 #include "node/runtime/base/audit_log_page.h"
 
 namespace {
@@ -152,8 +153,8 @@ void measure_points(const ChainMaker& maker, Prng& prng) {
 void measure_pages(const ChainMaker& maker, Prng& prng) {
   const ledger::Chain& chain = maker.chain();
   const auto page = [&](const ledger::LogId& log, std::uint64_t after, std::size_t limit) {
-    const std::string text =
-        node::log_page_json(chain, {.log = log, .after = after, .limit = limit});
+    const auto found = node::log_page(chain, {.log = log, .after = after, .limit = limit});
+    const std::string text = node::api::answer_json(found).dump();
     require(text.find("\"outcome\":\"record_read\"") != std::string::npos, "page");
   };
   measure("first page (100) of a person's log, entries far apart", kSamples,

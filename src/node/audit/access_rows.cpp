@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 
 #include "contracts/calendar.h"
@@ -13,14 +12,12 @@
 #include "ledger/evidence/evidence_facts.h"
 #include "node/audit/ask.h"
 #include "node/persons/correspondence/letter_outbox.h"
-#include "node/runtime/api/api_json.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
 namespace {
 
 using contracts::event_as;
-using nlohmann::json;
 
 /// Maximum time between the first and the last step of a request.
 std::uint64_t request_span_ms(const ledger::Chain& chain) {
@@ -267,8 +264,10 @@ class AccessCollector {
   std::size_t unreadable_ = 0;
 };
 
-json roles_json(const std::optional<contracts::MemberState>& member) {
-  return member ? api::enum_list(member->member.roles) : json::array();
+std::vector<Role> roles_of_reader(const ledger::StateReader& state, const AccessRow& row,
+                                  const MemberId& id) {
+  const auto member = member_by_id(state, row.originator.institution, id);
+  return member ? member->member.roles : std::vector<Role>();
 }
 
 }  // namespace
@@ -322,90 +321,87 @@ void each_access(const ledger::Chain& chain, const ledger::LogId& log,
   }
 }
 
-json access_json(const ledger::StateReader& state, const AccessRow& row) {
-  const auto member = member_by_id(state, row.originator.institution, row.originator.member);
-  const bool is_known = !row.originator.member.is_zero();
-  json out = {{"time_ms", row.time.value},
-              {"height", row.height.value},
-              {"leaf", row.leaf},
-              {"outcome", std::string(enum_name(row.outcome))},
-              {"reader", row.originator.institution.hex()},
-              {"reader_name", institution_name(state, row.originator.institution)},
-              {"member", is_known ? json(row.originator.member.hex()) : json(nullptr)},
-              {"roles", roles_json(member)},
-              {"read_by", row.mode == contracts::ReadMode::human ? "person" : "program"},
-              {"purpose", std::string(enum_name(row.purpose))},
-              {"basis", std::string(enum_name(row.basis.kind))},
-              {"basis_id", row.basis.id.is_zero() ? json(nullptr) : json(row.basis.id.hex())},
-              {"signed_by", std::string(enum_name(row.originator.signed_by))},
-              {"record", row.record.record.hex()},
-              {"version", row.record.version}};
+v1::ShownAccess access_answer(const ledger::StateReader& state, const AccessRow& row) {
+  v1::ShownAccess out{.time_ms = row.time,
+                      .height = row.height,
+                      .leaf = row.leaf,
+                      .outcome = std::string(enum_name(row.outcome)),
+                      .reader = row.originator.institution,
+                      .reader_name = institution_name(state, row.originator.institution),
+                      .roles = roles_of_reader(state, row, row.originator.member),
+                      .read_by = row.mode == contracts::ReadMode::human ? "person" : "program",
+                      .purpose = row.purpose,
+                      .basis = std::string(enum_name(row.basis.kind)),
+                      .signed_by = std::string(enum_name(row.originator.signed_by)),
+                      .record = row.record.record,
+                      .version = row.record.version,
+                      .grant = row.grant};
+  if (!row.originator.member.is_zero()) out.member = row.originator.member;
+  if (!row.basis.id.is_zero()) out.basis_id = row.basis.id;
   if (!row.custodian.is_zero()) {
-    out["custodian"] = row.custodian.hex();
-    out["custodian_name"] = institution_name(state, row.custodian);
+    out.custodian = row.custodian;
+    out.custodian_name = institution_name(state, row.custodian);
   }
   if (!row.asked_by.is_zero()) {
-    out["asked_by"] = row.asked_by.hex();
-    out["asked_by_roles"] =
-        roles_json(member_by_id(state, row.originator.institution, row.asked_by));
-    if (!row.is_asker_provable) out["asked_by_not_in_evidence"] = true;
+    out.asked_by = row.asked_by;
+    out.asked_by_roles = roles_of_reader(state, row, row.asked_by);
+    if (!row.is_asker_provable) out.asked_by_not_in_evidence = true;
   }
   if (row.outcome == AccessOutcome::exported) {
-    out["basis"] = "form";
-    out["home"] = row.home.hex();
+    out.basis = "form";
+    out.home = row.home;
   } else if (row.basis.kind == contracts::BasisKind::care) {
-    out["registration"] = row.basis.id.is_zero() ? "none" : "not_checked";
+    out.registration = row.basis.id.is_zero() ? "none" : "not_checked";
   }
-  if (row.correction == PersonCorrection::to_other_person) out["corrected"] = "to_other_person";
-  if (row.correction == PersonCorrection::from_other_person) out["corrected"] = "from_other_person";
-  if (row.for_unnamed) out["for_unnamed_person"] = true;
-  if (!row.letter_for.is_zero()) out["letter_for_name"] = institution_name(state, row.letter_for);
-  if (row.grant) out["grant"] = row.grant->hex();
-  if (row.delivered.value > 0) out["delivered_ms"] = row.delivered.value;
+  if (row.correction == PersonCorrection::to_other_person) out.corrected = "to_other_person";
+  if (row.correction == PersonCorrection::from_other_person) out.corrected = "from_other_person";
+  if (row.for_unnamed) out.for_unnamed_person = true;
+  if (!row.letter_for.is_zero()) out.letter_for_name = institution_name(state, row.letter_for);
+  if (row.delivered.value > 0) out.delivered_ms = row.delivered;
   if (row.outcome == AccessOutcome::denied) {
     const auto* why = contracts::find_code(row.code);
-    out["code"] = std::string(contracts::code_name(row.code));
-    out["why"] = why == nullptr ? std::string() : std::string(why->sentence);
+    out.code = contracts::code_name(row.code);
+    out.why = why == nullptr ? std::string() : std::string(why->sentence);
     if (contracts::Code{row.code} == contracts::Code::consent_of_other_subject &&
         row.basis.id.is_zero()) {
-      out["why"] = "No claim was filed for the bill, so no consent opens it.";
-      out["cause"] = "bill_without_claim";
+      out.why = "No claim was filed for the bill, so no consent opens it.";
+      out.cause = "bill_without_claim";
     }
   }
   return out;
 }
 
-json accesses_json(const ledger::StateReader& state, const AccessList& list) {
-  json out = json::array();
-  for (const AccessRow& row : list.rows) out.push_back(access_json(state, row));
+std::vector<v1::ShownAccess> accesses_answer(const ledger::StateReader& state,
+                                             const AccessList& list) {
+  std::vector<v1::ShownAccess> out;
+  out.reserve(list.rows.size());
+  for (const AccessRow& row : list.rows) out.push_back(access_answer(state, row));
   return out;
 }
 
-json erasure_entries_json(const ledger::StateReader& state, const AccessList& list) {
-  json out = json::array();
+std::vector<v1::ShownErasure> erasures_answer(const ledger::StateReader& state,
+                                              const AccessList& list) {
+  std::vector<v1::ShownErasure> out;
   for (const ErasureEntry& one : list.erasures) {
     const char* const answer = one.kept_until ? "kept" : "destroyed";
-    json row = {{"time_ms", one.time.value},
-                {"height", one.height.value},
-                {"leaf", one.leaf},
-                {"step", one.employee ? "erased" : answer},
-                {"institution", one.institution.hex()},
-                {"institution_name", institution_name(state, one.institution)},
-                {"record", one.record.hex()}};
+    v1::ShownErasure row{.time_ms = one.time,
+                         .place = {one.height, one.leaf},
+                         .step = one.employee ? "erased" : answer,
+                         .institution = one.institution,
+                         .institution_name = institution_name(state, one.institution),
+                         .record = one.record,
+                         .member = one.employee};
     if (const auto record = contracts::find_record(state, one.record)) {
-      row["class"] = enum_name(record->record_class);
+      row.class_ = enum_name(record->record_class);
     }
-    if (one.employee) row["member"] = one.employee->hex();
-    if (one.kept_until) row["kept_until"] = contracts::civil_date_text(*one.kept_until);
+    if (one.kept_until) row.kept_until = contracts::civil_date_text(*one.kept_until);
     out.push_back(std::move(row));
   }
   return out;
 }
 
-void add_gaps(json& answer, const AccessList& list) {
-  answer["unreadable"] = list.unreadable;
-  answer["missing"] = list.missing;
-  answer["more_from_ms"] = list.more_from ? json(list.more_from->value) : json(nullptr);
+v1::AccessGaps gaps_of(const AccessList& list) {
+  return {.unreadable = list.unreadable, .missing = list.missing, .more_from_ms = list.more_from};
 }
 
 }  // namespace baolian::node

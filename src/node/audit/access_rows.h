@@ -6,13 +6,13 @@
 #pragma once
 
 #include <functional>
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "contracts/records/operations.h"
 #include "ledger/chain/chain.h"
+#include "node/audit/api/access_answers.h"
 
 namespace baolian::node {
 
@@ -90,12 +90,12 @@ void each_access(const ledger::Chain& chain, const ledger::LogId& log,
                  const std::function<void(const AccessRow&)>& visit,
                  std::size_t limit = kAccessEntriesMax);
 
-/// The row as JSON for the API: names beside ids, the member's roles, and whether it is a person or
-/// a program.
-nlohmann::json access_json(const ledger::StateReader& state, const AccessRow& row);
-nlohmann::json accesses_json(const ledger::StateReader& state, const AccessList& list);
-nlohmann::json erasure_entries_json(const ledger::StateReader& state, const AccessList& list);
-/// Adds the members "unreadable", "missing" and "more_from_ms" to a response.
-void add_gaps(nlohmann::json& answer, const AccessList& list);
+v1::ShownAccess access_answer(const ledger::StateReader& state, const AccessRow& row);
+std::vector<v1::ShownAccess> accesses_answer(const ledger::StateReader& state,
+                                             const AccessList& list);
+std::vector<v1::ShownErasure> erasures_answer(const ledger::StateReader& state,
+                                              const AccessList& list);
+/// With an empty `left_out`.
+v1::AccessGaps gaps_of(const AccessList& list);
 
 }  // namespace baolian::node

@@ -55,52 +55,37 @@ bool begins_before_rule(const ledger::Chain& chain, const Window& window,
 
 }  // namespace
 
-Result<Window> read_window(const net::HttpRequest& request) {
-  Window out;
-  TRY(out.from.value, api::query_number(request, "from_ms", 0));
-  TRY(out.to.value, api::query_number(request, "to_ms", UINT64_MAX));
-  return out;
+v1::AuditPeriod period_of(const Window& window) {
+  return {window.from, window.to.value == UINT64_MAX ? std::nullopt : std::optional(window.to)};
 }
 
-Result<Window> read_window(const json& body) {
-  Window out;
-  TRY(out.from.value, api::number_or(body, "from_ms", 0, 0, UINT64_MAX));
-  TRY(out.to.value, api::number_or(body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
-  return out;
-}
-
-void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out) {
+void add_unrecorded_denials(const ledger::Chain& chain, const Window& window,
+                            std::vector<v1::LeftOutRow>& left_out) {
   if (begins_before_rule(chain, window, &contracts::Rules::records_denials))
     left_out.push_back(left_out_row("own_denials_of_version_1"));
 }
 
-void add_unlogged_questions(const ledger::Chain& chain, const Window& window, json& left_out) {
+void add_unlogged_questions(const ledger::Chain& chain, const Window& window,
+                            std::vector<v1::LeftOutRow>& left_out) {
   // The node does not know when its program was upgraded, but no earlier one runs version 4.
   if (begins_before_rule(chain, window, &contracts::Rules::reads_name_asker))
     left_out.push_back(left_out_row("earlier_questions"));
 }
 
-json left_out_row(const char* what) {
-  return {{"what", what}, {"institution", nullptr}, {"institution_name", nullptr}};
+v1::LeftOutRow left_out_row(const char* what) { return {.what = what}; }
+
+v1::LeftOutRow left_out_row(const Services& services, const char* what, const InstitutionId& id) {
+  return {.what = what,
+          .institution = id,
+          .institution_name = institution_name(services.state(), id),
+          .standing = std::string(enum_name(contracts::standing_of(services.state(), id)))};
 }
 
-json left_out_row(const Services& services, const char* what, const InstitutionId& id) {
-  return {{"what", what},
-          {"institution", id.hex()},
-          {"institution_name", institution_name(services.state(), id)},
-          {"standing", std::string(enum_name(contracts::standing_of(services.state(), id)))}};
-}
-
-void add_letter_readers(const Services& services, json& left_out) {
+void add_letter_readers(const Services& services, std::vector<v1::LeftOutRow>& left_out) {
   for (const InstitutionId& id : all_institutions(services.state())) {
     if (!is_authority(services, id) || id == services.self) continue;
     left_out.push_back(left_out_row(services, "letters_and_decisions", id));
   }
-}
-
-void add_window(json& answer, const Window& window) {
-  answer["from_ms"] = window.from.value;
-  answer["to_ms"] = window.to.value == UINT64_MAX ? json(nullptr) : json(window.to.value);
 }
 
 Result<contracts::Purpose> purpose_of_person_question(const Services& services,
@@ -124,7 +109,7 @@ bool can_record_for_gateway(const Services& services) {
 }
 
 Result<RecordedQuestion> record_question(const Services& services, const ApiCall& call,
-                                         const json& body, AuditQuestion question,
+                                         const api::json& body, AuditQuestion question,
                                          contracts::Purpose purpose) {
   if (!can_record(services)) {
     return refuse(Errc::rejected, contracts::Code::kind_reserved,
@@ -138,7 +123,6 @@ Result<RecordedQuestion> record_question(const Services& services, const ApiCall
                 "use the profile of a person");
   }
   TRY(const RequestId id, api::request_id(call, body));
-  question.reason = api::text_or(body, "reason", "");
   if (question.reason.size() > AuditQuestion::kReasonBytesMax || question.about.size() > 512) {
     return api::bad_body("'reason' and what the question is about have at most 512 bytes each");
   }
@@ -165,19 +149,15 @@ Result<RecordedQuestion> record_question(const Services& services, const ApiCall
   return RecordedQuestion{std::move(outcome), /*repeated=*/false};
 }
 
-json recorded_json(const RecordedQuestion& recorded) {
-  json out = {{"request_id", recorded.outcome.request_id.hex()},
-              {"height", recorded.outcome.height.value},
-              {"leaf", recorded.outcome.leaf},
-              {"time_ms", recorded.outcome.block_time.value}};
-  if (recorded.repeated) out["repeated"] = true;
+v1::QuestionReceipt recorded_answer(const RecordedQuestion& recorded) {
+  const OperationOutcome& outcome = recorded.outcome;
+  v1::QuestionReceipt out{outcome.request_id, {outcome.height, outcome.leaf}, outcome.block_time};
+  if (recorded.repeated) out.repeated = true;
   return out;
 }
 
-json log_json(const ledger::Chain& chain, const ledger::LogId& log) {
-  return {{"kind", std::string(enum_name(log.kind))},
-          {"id", log.id.hex()},
-          {"count", chain.log_frontier(log).count}};
+v1::ShownChainList list_answer(const ledger::Chain& chain, const ledger::LogId& log) {
+  return {std::string(enum_name(log.kind)), log.id, chain.log_frontier(log).count};
 }
 
 Result<ClaimId> find_claim_id(const ledger::StateReader& state, const std::string& text) {

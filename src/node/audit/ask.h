@@ -5,35 +5,38 @@
 #include <string>
 #include <vector>
 
+#include "node/audit/api/access_answers.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/store/audit_questions.h"
 
 namespace baolian::node::audit {
 
-using api::json;
-
 /// Entries with from <= time < to.
 struct Window {
   TimeMs from;
   TimeMs to{UINT64_MAX};
 };
-/// Reads from_ms and to_ms from the query or a body. Returns: Errc::bad_argument.
-Result<Window> read_window(const net::HttpRequest& request);
-Result<Window> read_window(const json& body);
+/// `in` has the members of v1::AuditWindowInput.
+Window window_of(const auto& in) {
+  return {TimeMs{in.from_ms}, TimeMs{in.to_ms.value_or(UINT64_MAX)}};
+}
+v1::AuditPeriod period_of(const Window& window);
+
 /// Says in `left_out` if a part of the window lies before protocol version 2. Until then, the chain
 /// did not record what an institution refused to its own members.
-void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out);
+void add_unrecorded_denials(const ledger::Chain& chain, const Window& window,
+                            std::vector<v1::LeftOutRow>& left_out);
 /// Programs before release 0.4 kept the questions of auditing roles out of the staff log.
-void add_unlogged_questions(const ledger::Chain& chain, const Window& window, json& left_out);
+void add_unlogged_questions(const ledger::Chain& chain, const Window& window,
+                            std::vector<v1::LeftOutRow>& left_out);
 /// A part of the answer that no institution can be named for.
-json left_out_row(const char* what);
+v1::LeftOutRow left_out_row(const char* what);
 /// An institution that knows more of the answer, and whether it can still be asked.
-json left_out_row(const Services& services, const char* what, const InstitutionId& id);
+v1::LeftOutRow left_out_row(const Services& services, const char* what, const InstitutionId& id);
 /// Names the other authorities, whose staff may have read decisions or handed out letters. They
 /// hold no bill, so only their own answers have these accesses.
-void add_letter_readers(const Services& services, json& left_out);
-void add_window(json& answer, const Window& window);
+void add_letter_readers(const Services& services, std::vector<v1::LeftOutRow>& left_out);
 
 /// The purpose for which this member may ask about a person. Allowed are officers and auditors of a
 /// bureau or regulator, and a hospital's data officer for a person who is present.
@@ -50,9 +53,9 @@ struct RecordedQuestion {
 /// Returns: Errc::rejected (kind_reserved) on a chain of protocol version 1; Errc::request_conflict
 /// if the request id was used for another question; the errors of api::send.
 Result<RecordedQuestion> record_question(const Services& services, const ApiCall& call,
-                                         const json& body, AuditQuestion question,
+                                         const api::json& body, AuditQuestion question,
                                          contracts::Purpose purpose);
-json recorded_json(const RecordedQuestion& recorded);
+v1::QuestionReceipt recorded_answer(const RecordedQuestion& recorded);
 
 /// Whether this chain's protocol version can record questions.
 bool can_record(const Services& services);
@@ -64,7 +67,7 @@ ledger::LogId log_of(ledger::LogKind kind, const auto& id) {
   return {kind, contracts::id_cast<Hash>(id)};
 }
 /// The log's identity in a response; `--prove` requests evidence of this log.
-json log_json(const ledger::Chain& chain, const ledger::LogId& log);
+v1::ShownChainList list_answer(const ledger::Chain& chain, const ledger::LogId& log);
 
 /// All accept a complete id or at least its first 8 digits. Returns: Errc::not_found;
 /// Errc::bad_argument if several ids begin with them.

@@ -1,7 +1,6 @@
 /// All parts behind the command `baolian audit`, as one object for the node to create.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
 #include <vector>
 
 #include "node/audit/escrow_exchange.h"
@@ -15,15 +14,18 @@ class DeliveryReceiver;
 class KeptLogs;
 class PublicContents;
 struct CaseFile;
+namespace v1 {
+struct CaseBill;
+}
 
 /// A bill as pages show it. The claims desk defines this form.
-using BillJson = nlohmann::json (*)(const CaseFile&);
+using BillAnswer = v1::CaseBill (*)(const CaseFile&);
 
 // Each file has the routes of one subject. Parameters must outlive the routes.
 std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& history);
 std::vector<ApiRoute> person_question_routes(ListRights& rights);
 std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, EscrowExchange& escrows,
-                                            BillJson show_bill);
+                                            BillAnswer show_bill);
 std::vector<ApiRoute> pseudonym_routes();
 std::vector<ApiRoute> counter_time_routes();
 std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading);
@@ -31,11 +33,6 @@ std::vector<ApiRoute> staff_log_routes();
 std::vector<ApiRoute> employee_access_routes(const KeptLogs& logs);
 std::vector<ApiRoute> act_routes();
 std::vector<ApiRoute> kept_line_routes(KeptLogs& logs);
-
-/// Adds this authority's own staff who read letters or decisions to the answer about a
-/// record. It holds no bill, so the chain does not name them as readers. At every institution it
-/// adds the names of own members.
-ApiHandler with_staff(ApiHandler ask);
 
 class AuditRoutes {
  public:
@@ -48,7 +45,7 @@ class AuditRoutes {
         history_(services.chain, services.store) {}
 
   /// API routes. This object must outlive them.
-  std::vector<ApiRoute> routes(BillJson show_bill) {
+  std::vector<ApiRoute> routes(BillAnswer show_bill) {
     return joined({list_question_routes(rights_, history_), person_question_routes(rights_),
                    claim_question_routes(contents_, escrows_, show_bill), pseudonym_routes(),
                    bill_order_routes(reading_), staff_log_routes(), counter_time_routes()});

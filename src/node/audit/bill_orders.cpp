@@ -8,6 +8,7 @@
 #include "core/clock.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
+#include "node/audit/api/claim_api.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/escrow_exchange.h"
@@ -20,7 +21,6 @@
 namespace baolian::node {
 namespace {
 
-using audit::json;
 using contracts::RecordsRequest;
 
 constexpr std::uint64_t kArrivalTimeoutMs = 30'000;
@@ -74,18 +74,19 @@ RequestId id_of_part(const RequestId& id, std::size_t part) {
   return RequestId::from(BytesView(crypto::sha256(text).bytes).first(RequestId::kSize));
 }
 
-Result<ledger::Operation> read_request(const json& one, const RequestId& id) {
+Result<ledger::Operation> read_request(const v1::LegalRequestInput& one, const RequestId& id) {
   ledger::Operation out;
   out.kind = static_cast<std::uint16_t>(RecordsRequest::kKind);
   out.request_id = id;
-  TRY(out.content, api::hex_member(one, "content"));
+  TRY(out.content, v1::bytes_of_hex(one.content, "content"));
   TRY(const RecordsRequest request, decode<RecordsRequest>(out.content));
   if (request.basis.kind != contracts::BasisKind::legal) {
     return api::bad_body("only requests by law are approved here");
   }
-  const json& list = api::list_member(one, "cosignatures");
-  if (list.size() != 2) return api::bad_body("'cosignatures' must be those of two persons");
-  TRY(out.cosignatures, api::read_cosignatures(list));
+  if (one.cosignatures.size() != 2) {
+    return api::bad_body("'cosignatures' must be those of two persons");
+  }
+  TRY(out.cosignatures, api::read_cosignatures(api::answer_json(one.cosignatures)));
   return out;
 }
 
@@ -127,16 +128,24 @@ Result<void> require_regulator(const Services& services) {
                   names);
 }
 
+v1::OrderedClaim ordered_claim(const Services& services, const ClaimId& id,
+                               const contracts::ClaimState& claim) {
+  return {.claim = id,
+          .insurer_name = institution_name(services.state(), claim.insurer()),
+          .reporter_name = institution_name(services.state(), claim.reporter)};
+}
+
 /// Prepares the request that the first person signs. The order's reference stays on this node; the
 /// chain gets a salted commitment.
-Result<std::string> prepare_order(const ApiCall& call) {
+Result<v1::PrepareBillOrder::Out> prepare_order(const ApiCall& call,
+                                                const v1::PrepareBillOrder::In& in) {
   const Services& services = call.services;
   TRY(require_regulator(services));
-  TRY(const std::string reference, api::text(call.body, "order"));
+  const std::string& reference = in.order;
   if (reference.empty() || reference.size() > KeptOrder::kReferenceBytesMax) {
     return api::bad_body("'order' must be the reference of the order, 1 to 128 bytes");
   }
-  TRY(const ClaimId id, audit::find_claim_id(services.state(), call.path[3]));
+  TRY(const ClaimId id, audit::find_claim_id(services.state(), in.id));
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   const std::vector<contracts::RecordRef> records = wanted_records(services, id, *claim);
@@ -154,42 +163,34 @@ Result<std::string> prepare_order(const ApiCall& call) {
   content.trigger = contracts::Trigger::audit;
   content.recipient = services.vault_member;
   content.originator = {services.self, call.member.member.id, contracts::SignedBy::member};
-  json requests = json::array();
+  v1::PrepareBillOrder::Out out{ordered_claim(services, id, *claim), reference, order.salt};
   for (const auto& record : records) {
     content.record = record;
-    requests.push_back({{"record", record.record.hex()}, {"content", to_hex(encode(content))}});
+    out.requests.push_back({record.record, to_hex(encode(content))});
   }
   const auto nonces = ledger::read_as<contracts::NonceWindow>(
       services.state(), contracts::keys::nonce(call.member.member.signing_key));
-  return json{{"claim", id.hex()},
-              {"order", reference},
-              {"salt", order.salt.hex()},
-              {"insurer_name", institution_name(services.state(), claim->insurer())},
-              {"reporter_name", institution_name(services.state(), claim->reporter)},
-              {"highest_nonce", nonces ? nonces->highest.value : 0},
-              {"requests", std::move(requests)}}
-      .dump();
+  if (nonces) out.highest_nonce = nonces->highest.value;
+  return out;
 }
 
-Result<std::string> approve_order(DeliveryReceiver& reading, const ApiCall& call) {
+Result<v1::SendBillOrder::Out> approve_order(DeliveryReceiver& reading, const ApiCall& call,
+                                             const v1::SendBillOrder::In& in) {
   const Services& services = call.services;
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  const json& list = api::list_member(call.body, "requests");
+  const auto& list = in.requests;
   if (list.empty() || list.size() > kRequestsMax) {
     return api::bad_body("'requests' must be those that the first person signed");
   }
-  json out = json::object();
+  v1::SendBillOrder::Out out;
   ClaimId about;
   std::optional<contracts::ClaimState> claim;
-  if (call.body.contains("claim")) {
-    TRY(const std::string text, api::text(call.body, "claim"));
-    TRY(about, audit::find_claim_id(services.state(), text));
+  if (in.claim) {
+    TRY(about, audit::find_claim_id(services.state(), *in.claim));
     claim = contracts::find_claim(services.state(), about);
     if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
-    out = {{"claim", about.hex()},
-           {"insurer_name", institution_name(services.state(), claim->insurer())},
-           {"reporter_name", institution_name(services.state(), claim->reporter)}};
+    out.claim = ordered_claim(services, about, *claim);
   }
   std::vector<ledger::Operation> operations;
   for (std::size_t i = 0; i < list.size(); ++i) {
@@ -197,65 +198,34 @@ Result<std::string> approve_order(DeliveryReceiver& reading, const ApiCall& call
     if (claim) TRY(check_record(services, operation, about, *claim));
     operations.push_back(std::move(operation));
   }
-  json requests = json::array();
-  std::vector<std::optional<GrantId>> grants;
   for (ledger::Operation& operation : operations) {
     TRY(const OperationOutcome outcome, send_request(services, std::move(operation)));
-    json one = api::write_fields(outcome, watch.ms());
-    std::optional<GrantId> grant;
+    v1::SentLegalRequest one{.receipt = v1::receipt_of(outcome, watch.ms()), .code = "ok"};
     if (const auto granted = contracts::find_event<contracts::Granted>(outcome.receipt)) {
-      grant = granted->grant;
-      one["record"] = granted->record.record.hex();
-      one["outcome"] = "granted";
-      one["grant"] = grant->hex();
+      one.record = granted->record.record;
+      one.outcome = "granted";
+      one.grant = granted->grant;
       if (const auto facts = record_facts(services.state(), granted->record)) {
-        one["custodian_name"] = institution_name(services.state(), facts->record.custodian);
+        one.custodian_name = institution_name(services.state(), facts->record.custodian);
       }
     } else if (const auto denied = contracts::find_event<contracts::Denied>(outcome.receipt)) {
-      one["record"] = denied->record.record.hex();
-      api::add_denial(one, denied->code);
+      one.record = denied->record.record;
+      one.outcome = "denied";
+      one.code = api::denial_of(denied->code).code;
     }
-    grants.push_back(grant);
-    requests.push_back(std::move(one));
+    out.requests.push_back(std::move(one));
   }
-  for (std::size_t i = 0; i < grants.size(); ++i) {
-    if (grants[i] && reading.wait_received(*grants[i], kArrivalTimeoutMs)) {
-      requests[i]["outcome"] = "received";
-    }
+  for (v1::SentLegalRequest& one : out.requests) {
+    if (one.grant && reading.wait_received(*one.grant, kArrivalTimeoutMs)) one.outcome = "received";
   }
-  out["requests"] = std::move(requests);
-  return out.dump();
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading) {
-  return {
-      {.method = "POST",
-       .path = "/v1/audit/claims/*/order",
-       /// `order` is the legal order's reference. Two employees must sign the `requests`.
-       .summary = "Prepares an order for the bill of a claim.",
-       .roles = {Role::lawful_access},
-       .retry = Retry::runs_again,
-       .members = {required({"order"})},
-       .answer = "claim order salt insurer_name reporter_name highest_nonce:int requests:[{record "
-                 "content}]",
-       .handler = prepare_order},
-      {.method = "POST",
-       .path = "/v1/audit/orders",
-       /// Each request needs two cosignatures. With `claim`, all records must belong to that claim.
-       /// `outcome` is `granted`, `denied` or `received`.
-       .summary = "Sends an order that two persons have signed.",
-       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
-       .retry = Retry::by_operation,
-       .members = {{"claim"},
-                   {"requests",
-                    Field::objects,
-                    {{"record"}, {"content"}, {"cosignatures", Field::texts}}}},
-       .answer = "claim? insurer_name? reporter_name? requests:[{...Written record? "
-                 "outcome?:'granted'|'received'|'denied' grant? custodian_name?}]",
-       .handler = std::bind_front(approve_order, std::ref(reading))},
-  };
+  return {v1::route<v1::PrepareBillOrder>(prepare_order),
+          v1::route<v1::SendBillOrder>(std::bind_front(approve_order, std::ref(reading)))};
 }
 
 }  // namespace baolian::node

@@ -16,7 +16,6 @@
 namespace baolian::node {
 namespace {
 
-using audit::json;
 using contracts::ClaimsDecide;
 
 /// The chain records this as a question, which names no person. `audit person` at this institution
@@ -29,72 +28,67 @@ Result<void> log_reader(const Services& services, const contracts::MemberState& 
 struct ClaimQuestion {
   ClaimId id;
   std::vector<PostedDecision> decided;  ///< the payable decisions, in order
-  bool with_openings = false;
 };
 
-Result<ClaimQuestion> read_question(const ApiCall& call) {
-  const Services& services = call.services;
+Result<ClaimQuestion> read_question(const Services& services, const std::string& claim) {
   if (!reads_escrows(services.members(), services.self)) {
     return fail(Errc::not_authorized,
                 "only the regulator opens escrows; the insurer's staff asks `baolian claim "
                 "explain`");
   }
   ClaimQuestion out;
-  TRY(out.id, audit::find_claim_id(services.state(), call.path[3]));
+  TRY(out.id, audit::find_claim_id(services.state(), claim));
   TRY(out.decided, decisions_of(services.chain, out.id));
   std::erase_if(out.decided, [](const PostedDecision& one) {
     return one.content.outcome != contracts::Outcome::payable;
   });
-  TRY(out.with_openings, api::flag_or(call.body, "openings", false));
   return out;
 }
 
-json claim_facts(const Services& services, const ClaimId& id, const contracts::ClaimState& claim) {
-  json papers = json::array();
-  for (const auto& paper : claim.supplements) papers.push_back(paper.record.hex());
-  const ledger::LogId story = audit::log_of(ledger::LogKind::claim, id);
-  return {{"claim", id.hex()},
-          {"record", claim.payload.record.hex()},
-          {"bill_version", claim.payload.version},
-          {"papers", std::move(papers)},
-          {"state", std::string(enum_name(claim.phase))},
-          {"policy", claim.policy.hex()},
-          {"insurer_name", institution_name(services.state(), claim.insurer())},
-          {"reporter_name", institution_name(services.state(), claim.reporter)},
-          {"filed_ms", claim.filed_at.value},
-          {"currency", services.genesis.currency},
-          {"lists", json::array({audit::log_json(services.chain, story)})}};
+v1::AuditedClaim claim_facts(const Services& services, const ClaimId& id,
+                             const contracts::ClaimState& claim) {
+  v1::AuditedClaim out{
+      .claim = id,
+      .record = claim.payload.record,
+      .bill_version = claim.payload.version,
+      .state = claim.phase,
+      .policy = claim.policy,
+      .insurer_name = institution_name(services.state(), claim.insurer()),
+      .reporter_name = institution_name(services.state(), claim.reporter),
+      .filed_ms = claim.filed_at,
+      .currency = services.genesis.currency,
+      .lists = {audit::list_answer(services.chain, audit::log_of(ledger::LogKind::claim, id))}};
+  for (const auto& paper : claim.supplements) out.papers.push_back(paper.record);
+  return out;
 }
 
 /// Opens the escrow with this node's key, or takes the one that a person opened with their own key.
-Result<KeptDecision> opened_by(const Services& services, const json& body, std::uint16_t number,
-                               const Bytes& sealed) {
-  const auto given = body.find("opened");
+Result<KeptDecision> opened_by(const Services& services, const api::json& given,
+                               std::uint16_t number, const Bytes& sealed) {
   const std::string name = std::to_string(number);
-  if (given == body.end() || !given->is_object() || !given->contains(name)) {
-    return open_escrow(services.keys.vault_encryption(), sealed);
-  }
-  TRY(const Bytes plain, api::base64_member(*given, name.c_str()));
+  if (!given.contains(name)) return open_escrow(services.keys.vault_encryption(), sealed);
+  TRY(const Bytes plain, api::base64_member(given, name.c_str()));
   KeptDecision out;
   TRY(out.file, decode_decision_file(plain));
   out.escrow = sealed;
   return out;
 }
 
-void add_decision_checks(json& decision, const std::vector<Recomputation::Check>& checks) {
+void add_decision_checks(v1::OpenedEscrow& decision,
+                         const std::vector<Recomputation::Check>& checks) {
   for (const Recomputation::Check& one : checks) {
-    decision["checks"].push_back({{"what", one.what}, {"holds", one.holds}});
-    if (!one.holds) decision["holds"] = false;
+    decision.checks.push_back({one.what, one.holds});
+    if (!one.holds) decision.holds = false;
   }
 }
 
 AuditSources sources_of_regulator(EscrowExchange& escrows, const ApiCall& call,
-                                  const CaseFile& file) {
+                                  const api::json& opened, const CaseFile& file) {
   return {
       [&](const contracts::ClaimState& claim, const ClaimsDecide& content) -> Result<KeptDecision> {
         TRY(const Bytes sealed, escrows.fetch(claim, content.decision, content.escrow));
         return content.claim == file.id
-                   ? opened_by(call.services, call.body, content.number, sealed)
+                   ? opened_by(call.services, opened, content.number, sealed)
                    : open_escrow(call.services.keys.vault_encryption(), sealed);
       },
       std::bind_front(open_ordered_bill, std::cref(call.services), std::cref(call.member)),
@@ -130,155 +124,129 @@ std::vector<Recomputation::Check> check_with_hospital(const Services& services,
 }
 
 /// Recomputes a decision from the opened bill.
-Result<json> recompute_decision(const Services& services, const PublicContents& contents,
-                                CaseFile& file, const ClaimsDecide& content,
-                                const KeptDecision& kept, std::uint64_t paid_before,
-                                bool is_newest) {
+Result<v1::AuditedDecision> recompute_decision(const Services& services,
+                                               const PublicContents& contents, CaseFile& file,
+                                               const ClaimsDecide& content,
+                                               const KeptDecision& kept, std::uint64_t paid_before,
+                                               bool is_newest) {
   file.map.reset();
   if (!content.map.is_zero()) {
     TRY(file.map, contents.code_map(content.map, file.payload));
   }
-  TRY(json out, opened_escrow_json(file.claim.policy, content, kept));
+  v1::AuditedDecision out{.number = content.number};
+  v1::OpenedEscrow& opened = out.opened;
+  TRY(opened, opened_escrow(file.claim.policy, content, kept));
   TRY(const auto decided, decode<contracts::Decision>(kept.file.decision));
   TRY(const contracts::Decision again, decide_again(file, kept, decided));
   const bool is_reported = file.differences.empty();
   const bool is_same = encode(again) == kept.file.decision;
   const char* const reported = "the bill is what was reported";
   // The state has the report of the newest version only.
-  out["not_run"] = is_newest ? json::array() : json::array({reported});
-  if (is_newest) out["checks"].push_back({{"what", reported}, {"holds", is_reported}});
-  out["checks"].push_back(
-      {{"what", "the engine decides the same to the last byte"}, {"holds", is_same}});
-  out["holds"] = out["holds"].get<bool>() && is_reported && is_same;
+  opened.not_run.clear();
+  if (is_newest) {
+    opened.checks.push_back({reported, is_reported});
+  } else {
+    opened.not_run.emplace_back(reported);
+  }
+  opened.checks.push_back({"the engine decides the same to the last byte", is_same});
+  opened.holds = opened.holds && is_reported && is_same;
   TRY(const auto stated, check_stated_facts(services, contents, file, content, kept.file));
-  add_decision_checks(out, stated);
-  out["recomputed_fen"] = again.payable;
+  add_decision_checks(opened, stated);
+  out.recomputed_fen = again.payable;
   const auto ruling = claims::with_named_diagnoses(file.input({}, {}, kept.file.ruling));
   const std::string reason = ruling ? ruling->reason : std::string();
   const auto explain = [&](contracts::Language language) {
     return contracts::explain(file.product, file.payload, again, language, reason, paid_before);
   };
-  out["explanation_zh"] = explain(contracts::Language::zh);
-  out["explanation_en"] = explain(contracts::Language::en);
+  out.explanation_zh = explain(contracts::Language::zh);
+  out.explanation_en = explain(contracts::Language::en);
   return out;
 }
 
 /// Returns an escrow sealed if this node's key does not open it: on older chains it is sealed to a
 /// person.
-Result<std::string> show_escrows(EscrowExchange& escrows, const ApiCall& call) {
+Result<v1::OpenEscrows::Out> show_escrows(EscrowExchange& escrows, const ApiCall& call,
+                                          const v1::OpenEscrows::In& in) {
   const Services& services = call.services;
-  TRY(const ClaimQuestion asked, read_question(call));
+  TRY(const ClaimQuestion asked, read_question(services, in.id));
   const ClaimId& id = asked.id;
-  json recorded = nullptr;
+  v1::OpenEscrows::Out out;
   if (audit::can_record(services)) {
     TRY(const audit::RecordedQuestion question,
-        audit::record_question(services, call, call.body, {{}, "claim", id.hex(), {}},
+        audit::record_question(services, call, call.body, {{}, "claim", id.hex(), in.reason},
                                contracts::Purpose::hoperat));
-    recorded = audit::recorded_json(question);
+    out.recorded = audit::recorded_answer(question);
   }
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   TRY(log_reader(services, call.member, id));
-  json decisions = json::array();
   for (const PostedDecision& posted : asked.decided) {
     const ClaimsDecide& content = posted.content;
     TRY(const Bytes sealed, escrows.fetch(*claim, content.decision, content.escrow));
-    json one;
+    v1::EscrowedDecision one{.number = content.number, .deciders = deciders_of(posted)};
     if (const auto kept = open_escrow(services.keys.vault_encryption(), sealed)) {
-      TRY(one, opened_escrow_json(claim->policy, content, *kept));
-      if (asked.with_openings) one["opening"] = opening_json(*kept);
+      TRY(one.opened, opened_escrow(claim->policy, content, *kept));
+      if (in.openings) one.opened->opening = decision_opening(*kept);
     } else {
-      one["sealed_base64"] = crypto::base64_encode(sealed);
-      one["content"] = to_hex(encode(content));
+      one.sealed_base64 = crypto::base64_encode(sealed);
+      one.content = to_hex(encode(content));
     }
-    one["number"] = content.number;
-    add_deciders(one, posted);
-    decisions.push_back(std::move(one));
+    out.decisions.push_back(std::move(one));
   }
-  json out = claim_facts(services, id, *claim);
-  out["recorded"] = std::move(recorded);
-  out["decisions"] = std::move(decisions);
-  return out.dump();
+  out.claim = claim_facts(services, id, *claim);
+  return out;
 }
 
-Result<std::string> recompute_ordered(const PublicContents& contents, EscrowExchange& escrows,
-                                      BillJson show_bill, const ApiCall& call) {
+Result<v1::RecomputeOrdered::Out> recompute_ordered(const PublicContents& contents,
+                                                    EscrowExchange& escrows, BillAnswer show_bill,
+                                                    const ApiCall& call,
+                                                    const v1::RecomputeOrdered::In& in) {
   const Services& services = call.services;
-  TRY(const ClaimQuestion asked, read_question(call));
+  TRY(const ClaimQuestion asked, read_question(services, in.id));
   const ClaimId& id = asked.id;
   TRY(const CaseFile file, open_ordered_case(services, contents, call.member, id));
   TRY(log_reader(services, call.member, id));
-  json decisions = json::array();
-  bool holds = true;
+  v1::RecomputeOrdered::Out out{.holds = true};
   std::uint64_t paid = 0;
-  json earlier_bills = json::array();
   std::optional<Bytes> told;
-  YearChecks of_year = check_policy_year(
-      services, contents, sources_of_regulator(escrows, call, file), file, asked.decided);
+  YearChecks of_year =
+      check_policy_year(services, contents, sources_of_regulator(escrows, call, in.opened, file),
+                        file, asked.decided);
   for (const PostedDecision& posted : asked.decided) {
     const ClaimsDecide& content = posted.content;
     TRY(const Bytes sealed, escrows.fetch(file.claim, content.decision, content.escrow));
-    TRY(const KeptDecision kept, opened_by(services, call.body, content.number, sealed));
+    TRY(const KeptDecision kept, opened_by(services, in.opened, content.number, sealed));
     TRY(CaseFile then, ordered_case_as_decided(services, contents, call.member, file, kept.file));
     const bool is_newest = content.payload_version == file.claim.payload.version;
-    TRY(json one, recompute_decision(services, contents, then, content, kept, paid, is_newest));
-    add_decision_checks(one, of_year[content.number]);
+    TRY(v1::AuditedDecision one,
+        recompute_decision(services, contents, then, content, kept, paid, is_newest));
+    add_decision_checks(one.opened, of_year[content.number]);
     add_decision_checks(
-        one, check_with_hospital(services, escrows, then, content.number, kept.file, told));
-    if (!is_newest && (earlier_bills.empty() ||
-                       earlier_bills.back()["bill_version"] != content.payload_version)) {
-      earlier_bills.push_back(
-          {{"bill_version", content.payload_version},
-           {"bill_base64", crypto::base64_encode(contracts::encode_bill(then.payload))}});
+        one.opened, check_with_hospital(services, escrows, then, content.number, kept.file, told));
+    if (!is_newest && (out.earlier_bills.empty() ||
+                       out.earlier_bills.back().bill_version != content.payload_version)) {
+      out.earlier_bills.push_back(
+          {content.payload_version, crypto::base64_encode(contracts::encode_bill(then.payload))});
     }
-    if (asked.with_openings) one["opening"] = opening_json(kept);
-    one["number"] = content.number;
-    add_deciders(one, posted);
-    holds = holds && one["holds"].get<bool>();
-    if (!content.settlement) paid += one["payable_fen"].get<std::uint64_t>();
-    decisions.push_back(std::move(one));
+    if (in.openings) one.opened.opening = decision_opening(kept);
+    one.deciders = deciders_of(posted);
+    out.holds = out.holds && one.opened.holds;
+    if (!content.settlement) paid += one.opened.amounts.payout.payable_fen;
+    out.decisions.push_back(std::move(one));
   }
-  json out = claim_facts(services, id, file.claim);
-  out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(file.payload));
-  out["bill"] = show_bill(file);
-  out["earlier_bills"] = std::move(earlier_bills);
-  out["holds"] = holds;
-  out["decisions"] = std::move(decisions);
-  return out.dump();
+  out.claim = claim_facts(services, id, file.claim);
+  out.bill_base64 = crypto::base64_encode(contracts::encode_bill(file.payload));
+  out.bill = show_bill(file);
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, EscrowExchange& escrows,
-                                            BillJson show_bill) {
-  return {
-      {.method = "POST",
-       .path = "/v1/audit/claims/*/escrow",
-       /// `openings` adds the opening of each commitment. `adjusters` is empty for an automatic
-       /// decision. `sealed_base64` is given if an employee's key must open the escrow.
-       .summary = "Opens the decisions on a claim for the regulator.",
-       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
-       .retry = Retry::runs_again,
-       .members = {{"reason"}, {"openings", Field::flag}},
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = "...AuditedClaim recorded:Recorded|null decisions:[{number:int ...Deciders "
-                 "...OpenedEscrow? sealed_base64? content?}]",
-       .handler = std::bind_front(show_escrows, std::ref(escrows))},
-      {.method = "POST",
-       .path = "/v1/audit/claims/*/recompute",
-       .summary = "Computes the payout again from the ordered bill.",
-       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
-       .retry = Retry::runs_again,
-       .members = {{"opened", Field::object}, {"openings", Field::flag}},
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = "...AuditedClaim bill:Bill bill_base64 earlier_bills:[{bill_version:int "
-                 "bill_base64}] holds:bool decisions:[{number:int "
-                 "...Deciders ...OpenedEscrow recomputed_fen:int explanation_zh explanation_en}]",
-       .handler =
-           std::bind_front(recompute_ordered, std::ref(contents), std::ref(escrows), show_bill)},
-  };
+                                            BillAnswer show_bill) {
+  return {v1::route<v1::OpenEscrows>(std::bind_front(show_escrows, std::ref(escrows))),
+          v1::route<v1::RecomputeOrdered>(std::bind_front(recompute_ordered, std::ref(contents),
+                                                          std::ref(escrows), show_bill))};
 }
 
 }  // namespace baolian::node

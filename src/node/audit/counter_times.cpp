@@ -7,14 +7,13 @@
 #include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/membership/membership.h"
+#include "node/audit/api/counts_api.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/claims/accounts/account_routes.h"
 
 namespace baolian::node {
 namespace {
-
-using nlohmann::json;
 
 struct CounterTimes {
   std::size_t settlements = 0;
@@ -95,13 +94,14 @@ bool count_filings(const ledger::Chain& chain, std::vector<FilingPlace> places,
   return is_whole;
 }
 
-json median_wait(std::vector<std::uint64_t>& waits_ms) {
-  if (waits_ms.empty()) return nullptr;
+std::optional<std::uint64_t> median_wait(std::vector<std::uint64_t>& waits_ms) {
+  if (waits_ms.empty()) return std::nullopt;
   std::ranges::sort(waits_ms);
   return (waits_ms[(waits_ms.size() - 1) / 2] + waits_ms[waits_ms.size() / 2]) / 2;
 }
 
-Result<std::string> list_counter_times(const ApiCall& call) {
+Result<v1::AuditCounterTimes::Out> list_counter_times(const ApiCall& call,
+                                                      const v1::AuditCounterTimes::In& in) {
   const Services& services = call.services;
   if (!is_authority(services)) {
     return fail(Errc::not_authorized, "only a bureau or a regulator compares the insurers");
@@ -109,8 +109,8 @@ Result<std::string> list_counter_times(const ApiCall& call) {
   const std::int16_t zone = services.genesis.utc_offset_minutes;
   auto month = static_cast<std::uint16_t>(
       contracts::civil_month(contracts::civil_day(services.clock(), zone)));
-  if (call.http.query.contains("month")) {
-    TRY(month, read_month(call.http.query.at("month")));
+  if (in.month) {
+    TRY(month, read_month(*in.month));
   }
   audit::Window window{{}, contracts::end_of_month(month, zone)};
   if (month > 0) window.from = contracts::end_of_month(static_cast<std::uint16_t>(month - 1), zone);
@@ -124,41 +124,25 @@ Result<std::string> list_counter_times(const ApiCall& call) {
     is_complete = add_filings(services.chain, id, window, places) && is_complete;
   }
   is_complete = count_filings(services.chain, std::move(places), counted) && is_complete;
-  std::vector<json> insurers;
+  v1::AuditCounterTimes::Out out{.month = contracts::civil_month_text(month),
+                                 .complete = is_complete};
   for (auto& [id, times] : counted) {
-    insurers.push_back({{"insurer", id.hex()},
-                        {"insurer_name", institution_name(services.state(), id)},
-                        {"settlements", times.settlements},
-                        {"at_counter", times.at_counter},
-                        {"to_person", times.to_person},
-                        {"undecided", times.settlements - times.waits_ms.size()},
-                        {"median_ms", median_wait(times.waits_ms)}});
+    out.insurers.push_back({.insurer = id,
+                            .insurer_name = institution_name(services.state(), id),
+                            .settlements = times.settlements,
+                            .at_counter = times.at_counter,
+                            .to_person = times.to_person,
+                            .undecided = times.settlements - times.waits_ms.size(),
+                            .median_ms = median_wait(times.waits_ms)});
   }
-  std::ranges::stable_sort(
-      insurers, [](const json& a, const json& b) { return a["insurer_name"] < b["insurer_name"]; });
-  return json{{"month", contracts::civil_month_text(month)},
-              {"complete", is_complete},
-              {"insurers", insurers}}
-      .dump();
+  std::ranges::stable_sort(out.insurers, {}, &v1::CounterTimesOfInsurer::insurer_name);
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> counter_time_routes() {
-  return {
-      {.method = "GET",
-       .path = "/v1/audit/counter",
-       /// At a bureau or regulator. `median_ms` is null without a decision. `complete` is false if
-       /// the store lacks blocks of the month.
-       .summary = "By insurer: how many claims of a month were settled at the counter, how fast.",
-       .roles = kAuditRoles,
-       .retry = Retry::runs_again,
-       .parameters = {{"month"}},
-       .in_upgrade_mode = true,
-       .answer = "month complete:bool insurers:[{insurer insurer_name settlements:int "
-                 "at_counter:int to_person:int undecided:int median_ms:int|null}]",
-       .handler = list_counter_times},
-  };
+  return {v1::route<v1::AuditCounterTimes>(list_counter_times)};
 }
 
 }  // namespace baolian::node

@@ -1,7 +1,6 @@
 #include "node/audit/deadline_rows.h"
 
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "contracts/accounts/accounts.h"
 #include "contracts/calendar.h"
@@ -14,7 +13,6 @@ namespace {
 
 using contracts::Alarm;
 using contracts::DeadlineKind;
-using nlohmann::json;
 
 /// Whether the missed obligation is still open.
 bool is_open(const ledger::StateReader& state, const Alarm& alarm,
@@ -38,82 +36,83 @@ bool is_open(const ledger::StateReader& state, const Alarm& alarm,
   return false;
 }
 
-json alarm_json(const ledger::StateReader& state, const Alarm& alarm,
-                const ledger::PositionedEntry& place) {
-  const auto claim = contracts::find_claim(state, alarm.claim);
-  const bool is_person = alarm.debtor.is_zero();
-  json out = {{"index", place.index},
-              {"claim", alarm.claim.hex()},
-              {"deadline", std::string(enum_name(alarm.kind))},
-              {"due_ms", alarm.due.value},
-              {"debtor", is_person ? json(nullptr) : json(alarm.debtor.hex())},
-              {"debtor_name", is_person ? std::string("the insured person")
-                                        : institution_name(state, alarm.debtor)},
-              {"raised_ms", place.entry.time.value},
-              {"height", place.entry.height.value},
-              {"leaf", place.entry.operation}};
-  if (claim) {
-    out["insurer_name"] = institution_name(state, claim->insurer());
-    out["reporter_name"] = institution_name(state, claim->reporter);
-    out["open"] = is_open(state, alarm, *claim);
+v1::AlarmPlace place_of_alarm(const ledger::PositionedEntry& place) {
+  return {place.index, place.entry.time, {place.entry.height, place.entry.operation}};
+}
+
+v1::MissedDeadline alarm_row(const ledger::StateReader& state, const Alarm& alarm,
+                             const ledger::PositionedEntry& place) {
+  v1::MissedDeadline out{.place = place_of_alarm(place),
+                         .claim = alarm.claim.hex(),
+                         .deadline = std::string(enum_name(alarm.kind)),
+                         .due_ms = alarm.due,
+                         .debtor_name = "the insured person"};
+  if (!alarm.debtor.is_zero()) {
+    out.debtor = alarm.debtor;
+    out.debtor_name = institution_name(state, alarm.debtor);
+  }
+  if (const auto claim = contracts::find_claim(state, alarm.claim)) {
+    out.insurer_name = institution_name(state, claim->insurer());
+    out.reporter_name = institution_name(state, claim->reporter);
+    out.open = is_open(state, alarm, *claim);
   }
   return out;
 }
 
-json flag_json(const ledger::StateReader& state, const contracts::FlagRaised& flag,
-               const ledger::PositionedEntry& place) {
-  return {{"index", place.index},
-          {"flag", std::string(enum_name(flag.rule))},
-          {"about", flag.about.hex()},
-          {"raised_on", flag.raised_on.hex()},
-          {"raised_on_name", institution_name(state, flag.raised_on)},
-          {"raised_ms", place.entry.time.value},
-          {"height", place.entry.height.value},
-          {"leaf", place.entry.operation}};
+v1::RaisedFlag raised_flag_row(const ledger::StateReader& state, const contracts::FlagRaised& flag,
+                               const ledger::PositionedEntry& place) {
+  return {.place = place_of_alarm(place),
+          .flag = std::string(enum_name(flag.rule)),
+          .about = flag.about,
+          .raised_on = flag.raised_on,
+          .raised_on_name = institution_name(state, flag.raised_on)};
 }
 
-json missed_report_json(const ledger::StateReader& state, const contracts::DueReport& report,
-                        const ledger::PositionedEntry& place, TimeMs now) {
-  json out =
-      alarm_json(state, {{}, DeadlineKind::access_report, report.due, report.institution}, place);
+v1::MissedDeadline missed_report_row(const ledger::StateReader& state,
+                                     const contracts::DueReport& report,
+                                     const ledger::PositionedEntry& place, TimeMs now) {
+  v1::MissedDeadline out =
+      alarm_row(state, {{}, DeadlineKind::access_report, report.due, report.institution}, place);
   const auto source = contracts::find_access_source(state, report.institution, report.system);
-  out["claim"] = "";
-  out["system"] = report.system;
-  out["open"] = source && !source->is_ended && source->due <= now;
+  out.claim.clear();
+  out.system = report.system;
+  out.open = source && !source->is_ended && source->due <= now;
   return out;
 }
 
 /// The chain does not know which side pays, nor whether the money or its confirmation is missing.
-json missed_account_json(const ledger::StateReader& state, const contracts::DueAccount& missed,
-                         const ledger::PositionedEntry& place) {
+v1::MissedDeadline missed_account_row(const ledger::StateReader& state,
+                                      const contracts::DueAccount& missed,
+                                      const ledger::PositionedEntry& place) {
   const contracts::AccountId& id = missed.account;
   const auto account = contracts::find_account(state, id);
-  json out = alarm_json(state, {{}, DeadlineKind::account_settle, missed.due, {}}, place);
-  out.update({{"claim", ""},
-              {"debtor_name", "both sides"},
-              {"month", contracts::civil_month_text(id.month)},
-              {"insurer", id.insurer.hex()},
-              {"insurer_name", institution_name(state, id.insurer)},
-              {"reporter", id.reporter.hex()},
-              {"reporter_name", institution_name(state, id.reporter)},
-              {"open", account && account->settled_at == TimeMs{}}});
+  v1::MissedDeadline out =
+      alarm_row(state, {{}, DeadlineKind::account_settle, missed.due, {}}, place);
+  out.claim.clear();
+  out.debtor_name = "both sides";
+  out.month = contracts::civil_month_text(id.month);
+  out.insurer = id.insurer;
+  out.insurer_name = institution_name(state, id.insurer);
+  out.reporter = id.reporter;
+  out.reporter_name = institution_name(state, id.reporter);
+  out.open = account && account->settled_at == TimeMs{};
   return out;
 }
 
 /// A flag for each other reporter.
 void add_doubled(const ledger::StateReader& state, const contracts::InvoicesDoubled& doubled,
-                 const ledger::PositionedEntry& place, json& flags) {
+                 const ledger::PositionedEntry& place, std::vector<v1::RaisedFlag>& flags) {
   std::map<InstitutionId, std::size_t> counts;
   for (const contracts::DoubledInvoice& invoice : doubled.invoices) ++counts[invoice.other];
   contracts::FlagRaised flag;
   flag.about = contracts::id_cast<Hash>(doubled.encounter);
   flag.raised_on = doubled.reporter;
   for (const auto& [other, count] : counts) {
-    flags.push_back(flag_json(state, flag, place));
-    flags.back().update({{"flag", "invoice_doubled"},
-                         {"other", other.hex()},
-                         {"other_name", institution_name(state, other)},
-                         {"invoices", count}});
+    v1::RaisedFlag& row = flags.emplace_back(raised_flag_row(state, flag, place));
+    row.flag = "invoice_doubled";
+    row.other = other;
+    row.other_name = institution_name(state, other);
+    row.invoices = count;
   }
 }
 
@@ -149,13 +148,14 @@ Raised raised_at(const ledger::Chain& chain, const ledger::LogEntry& place) {
 
 }  // namespace
 
-json missed_deadlines(const Services& services, TimeMs from, TimeMs to, std::uint64_t after) {
+v1::AuditOverdue::Out missed_deadlines(const Services& services, TimeMs from, TimeMs to,
+                                       std::uint64_t after) {
   const ledger::Chain& chain = services.chain;
   const ledger::LogId log{ledger::LogKind::alarms, Hash{}};
   const auto entries = chain.log_entries(log, from, TimeMs{UINT64_MAX}, after, api::kPageMax);
-  json deadlines = json::array();
-  json flags = json::array();
-  std::size_t unreadable = 0;
+  v1::AuditOverdue::Out out{.period = audit::period_of({from, to}),
+                            .lists = {audit::list_answer(chain, log)},
+                            .missing = chain.first_log_index(log)};
   Raised raised;
   const ledger::LogEntry* last = nullptr;
   for (const auto& place : entries) {
@@ -167,35 +167,31 @@ json missed_deadlines(const Services& services, TimeMs from, TimeMs to, std::uin
     if (place.entry.line < raised.alarms.size()) {
       const Alarm& alarm = raised.alarms[place.entry.line];
       if (from <= alarm.due && alarm.due < to) {
-        deadlines.push_back(alarm_json(services.state(), alarm, place));
+        out.deadlines.push_back(alarm_row(services.state(), alarm, place));
       }
     } else if (place.entry.line < first_account) {
       const auto& report = raised.reports[place.entry.line - raised.alarms.size()];
       if (from <= report.due && report.due < to) {
-        deadlines.push_back(missed_report_json(services.state(), report, place, services.clock()));
+        out.deadlines.push_back(
+            missed_report_row(services.state(), report, place, services.clock()));
       }
     } else if (place.entry.line < first_account + raised.accounts.size()) {
       const auto& account = raised.accounts[place.entry.line - first_account];
       if (from <= account.due && account.due < to) {
-        deadlines.push_back(missed_account_json(services.state(), account, place));
+        out.deadlines.push_back(missed_account_row(services.state(), account, place));
       }
     } else if (raised.doubled) {
-      if (place.entry.time < to) add_doubled(services.state(), *raised.doubled, place, flags);
+      if (place.entry.time < to) add_doubled(services.state(), *raised.doubled, place, out.flags);
     } else if (raised.flags.empty()) {
-      ++unreadable;
+      ++out.unreadable;
     } else if (!is_same && place.entry.time < to) {
       for (const auto& flag : raised.flags) {
-        flags.push_back(flag_json(services.state(), flag, place));
+        out.flags.push_back(raised_flag_row(services.state(), flag, place));
       }
     }
   }
-  const bool is_full = entries.size() == api::kPageMax;
-  return {{"deadlines", std::move(deadlines)},
-          {"flags", std::move(flags)},
-          {"lists", json::array({audit::log_json(chain, log)})},
-          {"unreadable", unreadable},
-          {"missing", chain.first_log_index(log)},
-          {"next", is_full ? json(entries.back().index + 1) : json(nullptr)}};
+  if (entries.size() == api::kPageMax) out.next = entries.back().index + 1;
+  return out;
 }
 
 }  // namespace baolian::node

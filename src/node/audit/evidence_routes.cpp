@@ -4,16 +4,15 @@
 #include "contracts/facts.h"
 #include "ledger/evidence/evidence.h"
 #include "ledger/evidence/person_statement.h"
+#include "node/audit/api/lists_api.h"
+#include "node/audit/ask.h"
 #include "node/audit/person/answer_signer.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/audit_log_page.h"
 #include "replica/replica.h"
 
 namespace baolian::node {
-
-using api::json;
 
 namespace {
 
@@ -26,13 +25,9 @@ Result<ledger::LogId> log_named(const std::string& kind, const std::string& id) 
   return ledger::LogId{*known, hash};
 }
 
-Result<ledger::LogId> query_log(const net::HttpRequest& request) {
-  const auto kind = request.query.find("kind");
-  const auto id = request.query.find("id");
-  if (kind == request.query.end() || id == request.query.end()) {
-    return api::bad_body("'kind' and 'id' name the list");
-  }
-  return log_named(kind->second, id->second);
+Result<ledger::LogId> query_log(const v1::ChainListInput& in) {
+  if (!in.kind || !in.id) return api::bad_body("'kind' and 'id' name the list");
+  return log_named(*in.kind, *in.id);
 }
 
 /// Refuses an unknown id, because an empty response to a mistyped id would look correct.
@@ -102,24 +97,21 @@ Result<std::string> finish_when_certified(const ApiCall& call, const ledger::Evi
   return ledger::finish_evidence(call.services.chain, draft);
 }
 
-Result<std::string> audit_log(const ApiCall& call) {
-  TRY(const ledger::LogId log, query_log(call.http));
+Result<v1::LogPage> audit_log(const ApiCall& call, const v1::AuditLog::In& in) {
+  TRY(const ledger::LogId log, query_log(in.list));
   TRY(call.node.admit_list(call, log));
   TRY(check_known(call.services, log));
-  TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
-  TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
-  TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  TRY(const std::size_t page, api::query_limit(call.http));
-  return log_page_json(
-      call.services.chain,
-      {.log = log, .from = TimeMs{from}, .to = TimeMs{to}, .after = after, .limit = page});
+  const auto [from, to] = audit::window_of(in.list.window);
+  const auto limit = std::min<std::size_t>(in.limit.value_or(api::kPageMax), api::kPageMax);
+  return log_page(call.services.chain,
+                  {.log = log, .from = from, .to = to, .after = in.after, .limit = limit});
 }
 
 /// The first part of a signed answer (docs/spec/person-answer.md).
-Result<std::string> answer_evidence(const ApiCall& call) {
+Result<std::string> answer_evidence(const ApiCall& call, const v1::AuditPersonEvidence::In& in) {
   constexpr std::uint16_t kVersion = 4;  // proves the signer's roles
-  TRY(const Hash id, api::id_member<Hash>(call.body, "id"));
-  TRY(const Signature signature, api::id_member<Signature>(call.body, "statement"));
+  TRY(const Hash id, api::id_from<Hash>(in.id, "'id'"));
+  TRY(const Signature signature, api::id_from<Signature>(in.statement, "'statement'"));
   TRY(const OperationOutcome recorded, record_signed_answer(call, id, signature));
   TRY(const ledger::EvidenceDraft draft,
       ledger::draft_operation_evidence(call.services.chain, recorded.height, recorded.leaf,
@@ -130,92 +122,48 @@ Result<std::string> answer_evidence(const ApiCall& call) {
 /// Evidence of a person's log that names the person. The statement comes from the response to a
 /// recorded question (audit/person_questions.cpp). It is in the body because it is too private for
 /// a URL.
-Result<std::string> person_evidence(const ApiCall& call) {
-  TRY(const std::string kind, api::text(call.body, "kind"));
-  if (kind == "answer") return answer_evidence(call);
-  TRY(const std::string id, api::text(call.body, "id"));
-  TRY(const ledger::LogId log, log_named(kind, id));
-  TRY(const std::string hex, api::text(call.body, "statement"));
-  const auto canonical = from_hex(hex);
+Result<std::string> person_evidence(const ApiCall& call, const v1::AuditPersonEvidence::In& in) {
+  if (in.kind == "answer") return answer_evidence(call, in);
+  TRY(const ledger::LogId log, log_named(in.kind, in.id));
+  const auto canonical = from_hex(in.statement);
   const auto statement = canonical ? decode<ledger::PersonStatement>(*canonical)
                                    : Result<ledger::PersonStatement>(canonical.error());
   if (!statement) return api::bad_body("'statement' is not one that a node answered");
   TRY(call.node.admit_list(call, log));
-  TRY(const std::uint64_t from, api::number_or(call.body, "from_ms", 0, 0, UINT64_MAX));
-  TRY(const std::uint64_t to, api::number_or(call.body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
+  const auto [from, to] = audit::window_of(in.window);
   constexpr std::uint16_t kVersion = 2;  // the first version with a field for the statement
   TRY(const std::uint64_t version,
-      api::number_or(call.body, "version", kVersion, kVersion, UINT16_MAX));
+      v1::number_or(in.version, "version", kVersion, kVersion, UINT16_MAX));
   TRY(ledger::EvidenceDraft draft,
-      draft_list(call, log, TimeMs{from}, TimeMs{to}, static_cast<std::uint16_t>(version)));
+      draft_list(call, log, from, to, static_cast<std::uint16_t>(version)));
   TRY(draft.add_person(*statement, call.services.chain, crypto::ed25519_verifier()));
   return finish_when_certified(call, draft);
 }
 
-Result<std::string> audit_evidence(const ApiCall& call) {
-  TRY(const std::uint64_t asked, api::query_number(call.http, "version", 1));
-  const auto version = static_cast<std::uint16_t>(std::min<std::uint64_t>(asked, UINT16_MAX));
-  if (call.http.query.contains("height")) {
-    TRY(const std::uint64_t height, api::query_number(call.http, "height", 0));
-    TRY(const std::uint64_t leaf, api::query_number(call.http, "leaf", 0));
-    if (leaf > UINT32_MAX) return fail(Errc::not_found, "the block has no such operation");
+Result<std::string> audit_evidence(const ApiCall& call, const v1::AuditEvidence::In& in) {
+  const auto version =
+      static_cast<std::uint16_t>(std::min<std::uint64_t>(in.version.value_or(1), UINT16_MAX));
+  if (in.height) {
+    if (in.leaf > UINT32_MAX) return fail(Errc::not_found, "the block has no such operation");
     TRY(const ledger::EvidenceDraft draft,
-        ledger::draft_operation_evidence(call.services.chain, Height{height},
-                                         static_cast<std::uint32_t>(leaf), contracts::fact_reader(),
-                                         version));
+        ledger::draft_operation_evidence(call.services.chain, Height{*in.height},
+                                         static_cast<std::uint32_t>(in.leaf),
+                                         contracts::fact_reader(), version));
     TRY(call.node.admit_operation(draft.facts()));
     return finish_when_certified(call, draft);
   }
-  TRY(const ledger::LogId log, query_log(call.http));
-  TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
-  TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
+  TRY(const ledger::LogId log, query_log(in.list));
+  const auto [from, to] = audit::window_of(in.list.window);
   TRY(call.node.admit_list(call, log));
-  TRY(const ledger::EvidenceDraft draft, draft_list(call, log, TimeMs{from}, TimeMs{to}, version));
+  TRY(const ledger::EvidenceDraft draft, draft_list(call, log, from, to, version));
   return finish_when_certified(call, draft);
 }
 
 }  // namespace
 
 std::vector<ApiRoute> evidence_routes() {
-  return {
-      {.method = "GET",
-       .path = "/v1/audit/log",
-       /// `count` is the log's length. For the kind reads_at_institution, `left_out` names
-       /// `reads_of_copies` and `letters_and_decisions`.
-       .summary = "A page of a list that the chain keeps.",
-       .roles = kAuditRoles,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields() +
-                     Fields{{"kind"}, {"id"}, {"limit", Field::count}, {"after", Field::number}},
-       .in_upgrade_mode = true,
-       .answer = "...LogPage",
-       .handler = audit_log},
-      {.method = "GET",
-       .path = "/v1/audit/evidence",
-       .summary = "Evidence of a list or an operation.",
-       .roles = kAuditRoles,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields() + Fields{{"kind"},
-                                                   {"id"},
-                                                   {"height", Field::number},
-                                                   {"leaf", Field::number},
-                                                   {"version", Field::number}},
-       .in_upgrade_mode = true,
-       .answer = "*:any",
-       .handler = audit_evidence},
-      {.method = "POST",
-       .path = "/v1/audit/evidence",
-       .summary = "Evidence of a list that names its person, or of a signed answer.",
-       .roles = kAuditRoles,
-       .retry = Retry::runs_again,
-       .members = api::window_fields() + Fields{required({"kind"}),
-                                                required({"id"}),
-                                                required({"statement"}),
-                                                {"version", Field::number}},
-       .in_upgrade_mode = true,
-       .answer = "*:any",
-       .handler = person_evidence},
-  };
+  return {v1::route<v1::AuditLog>(audit_log), v1::route<v1::AuditEvidence>(audit_evidence),
+          v1::route<v1::AuditPersonEvidence>(person_evidence)};
 }
 
 }  // namespace baolian::node

@@ -1,7 +1,6 @@
 #include "node/audit/invoice_search.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <set>
 
 #include "contracts/claims/encounter_id.h"
@@ -13,8 +12,6 @@
 
 namespace baolian::node {
 namespace {
-
-using nlohmann::json;
 
 constexpr std::uint64_t kInvoiceSearchMs = 10'000;
 constexpr std::uint64_t kInvoiceHeightsAtOnce = 256;
@@ -33,7 +30,7 @@ struct InvoiceSubmission {
   bool has_other_invoices = false;
   TimeMs time{};
   std::uint16_t code = 0;
-  json row{};
+  v1::InvoiceAttempt row{};
 };
 
 class InvoiceSearch {
@@ -66,30 +63,28 @@ class InvoiceSearch {
   }
 
   /// Sorts what was found into the members of the answer.
-  json answer() {
-    json out = {{"refused", json::array()},    {"refused_before", json::array()},
-                {"taken_back", json::array()}, {"others", json::array()},
-                {"stands", !stays_.empty()},   {"unreadable", unreadable_}};
+  v1::AuditInvoice::Out answer() {
+    v1::AuditInvoice::Out out{.stands = !stays_.empty(), .unreadable = unreadable_};
     std::ranges::stable_sort(found_, {}, &InvoiceSubmission::time);
     std::set<EncounterId> accepted;
     for (const InvoiceSubmission& one : found_) {
       const bool is_known = one.is_correction && accepted.contains(one.stay);
       if (one.code == 0) {
         accepted.insert(one.stay);
-        if (!is_known && !stands(one)) out["taken_back"].push_back(one.row);
+        if (!is_known && !stands(one)) out.taken_back.push_back(one.row);
       } else if (is_repetition(one)) {
-        out["refused"].push_back(one.row);
+        out.refused.push_back(one.row);
       } else if (!is_known && !(one.is_correction && stands(one))) {
         const bool follows =
             !accepted.empty() || (!stays_.empty() && stays_.front().reported_at <= one.time);
-        out[follows ? "refused" : "refused_before"].push_back(one.row);
+        (follows ? out.refused : out.refused_before).push_back(one.row);
       }
     }
-    for (std::size_t i = 1; i < stays_.size(); ++i) out["others"].push_back(facts_of(stays_[i]));
-    out.update(facts_of(stays_.empty() ? first_taken_back() : stays_.front()));
+    for (std::size_t i = 1; i < stays_.size(); ++i) out.others.push_back(facts_of(stays_[i]));
+    out.first = facts_of(stays_.empty() ? first_taken_back() : stays_.front());
     const bool is_unique =
         invoice_.hospitals.empty() || is_digital_invoice(invoice_.code, invoice_.number);
-    if (is_unique && stays_.size() > 1) out["doubled"] = reports_that_stand();
+    if (is_unique && stays_.size() > 1) out.doubled = reports_that_stand();
     return out;
   }
 
@@ -99,11 +94,11 @@ class InvoiceSearch {
   bool lacks_blocks() const { return unreadable_ > 0 || services_.chain.base() > Height{}; }
 
  private:
-  json facts_of(const contracts::EncounterState& stay) const {
-    return {{"reported_ms", stay.reported_at.value},
-            {"reporter", stay.reporter.hex()},
-            {"reporter_name", institution_name(services_.state(), stay.reporter)},
-            {"claims", stay.claims}};
+  v1::InvoiceReport facts_of(const contracts::EncounterState& stay) const {
+    return {.reported_ms = stay.reported_at,
+            .reporter = stay.reporter,
+            .reporter_name = institution_name(services_.state(), stay.reporter),
+            .claims = stay.claims};
   }
 
   contracts::EncounterState first_taken_back() const {
@@ -165,24 +160,23 @@ class InvoiceSearch {
     if (!out) return out;
     out->time = header->timestamp;
     out->code = receipt->code;
-    out->row = {{"time_ms", out->time.value},
-                {"height", place.height.value},
-                {"leaf", place.operation},
-                {"reporter", reporter.hex()},
-                {"reporter_name", institution_name(services_.state(), reporter)},
-                {"code", std::string(contracts::code_name(receipt->code))}};
+    out->row = {.time_ms = out->time,
+                .place = {place.height, place.operation},
+                .reporter = reporter,
+                .reporter_name = institution_name(services_.state(), reporter),
+                .code = std::string(contracts::code_name(receipt->code))};
     return out;
   }
 
   /// For each stay, the operation that brought the invoice. They may be beyond the searched blocks.
-  json reports_that_stand() {
-    json out = json::array();
+  std::vector<v1::OperationPlace> reports_that_stand() {
+    std::vector<v1::OperationPlace> out;
     for (const contracts::EncounterState& stay : stays_) {
       bool is_found = false;
       const auto take = [&](const ledger::LogEntry& place) {
         const auto one = is_found ? std::nullopt : submission_at(place);
         if (!one || one->code != 0 || one->reporter != stay.reporter || !stands(*one)) return;
-        out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
+        out.push_back({place.height, place.operation});
         is_found = true;
       };
       const ledger::Chain& chain = services_.chain;
@@ -216,8 +210,8 @@ class InvoiceSearch {
 
 }  // namespace
 
-Result<json> search_invoice(const Services& services, const AskedInvoice& invoice, Height after,
-                            Height last) {
+Result<v1::AuditInvoice::Out> search_invoice(const Services& services, const AskedInvoice& invoice,
+                                             Height after, Height last) {
   const Stopwatch watch;
   const ledger::Chain& chain = services.chain;
   InvoiceSearch search(services, invoice);
@@ -235,12 +229,12 @@ Result<json> search_invoice(const Services& services, const AskedInvoice& invoic
                     : "no report of an invoice of this code and number stands; check both. This "
                       "node could not search all blocks for reports that were taken back");
   }
-  json out = search.answer();
-  out["searched_from"] = before.next().value;
-  out["searched_to"] = end.value;
-  out["first_block"] = chain.first_block().value;
-  out["older_than_snapshot"] = chain.base() > after;
-  out["next"] = end < last ? json(end.value) : json(nullptr);
+  v1::AuditInvoice::Out out = search.answer();
+  out.searched_from = before.next();
+  out.searched_to = end;
+  out.first_block = chain.first_block();
+  out.older_than_snapshot = chain.base() > after;
+  if (end < last) out.next = end;
   return out;
 }
 

@@ -2,8 +2,7 @@
 /// report back, and rejected operations are in no log. So this search reads the blocks.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
-
+#include "node/audit/api/person_api.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -15,9 +14,9 @@ struct AskedInvoice {
 };
 
 /// Returns the reports that stand, and what else the blocks above `after` and up to `last` have.
-/// One call searches for some seconds; "next" is the height after which to continue, or null.
+/// One call searches for some seconds; `next` is the height after which to continue, or null.
 /// Requires: a TagScope with the invoice. Returns: Errc::not_found if no report is found.
-Result<nlohmann::json> search_invoice(const Services& services, const AskedInvoice& invoice,
-                                      Height after, Height last);
+Result<v1::AuditInvoice::Out> search_invoice(const Services& services, const AskedInvoice& invoice,
+                                             Height after, Height last);
 
 }  // namespace baolian::node

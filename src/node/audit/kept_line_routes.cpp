@@ -2,20 +2,18 @@
 // an export.
 #include "crypto/hash.h"
 #include "formats/access_log/log_time.h"
+#include "node/audit/api/kept_line_api.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/reports/access_reports.h"
 #include "node/records/reports/export_check.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/staff_log.h"
 
 namespace baolian::node {
 namespace {
-
-using api::json;
 
 TimeMs hour_at(const ApiCall& call, TimeMs time) {
   return access_log::start_of(access_log::kHourMs, std::max(time, TimeMs{access_log::kDayMs}),
@@ -39,23 +37,24 @@ access_log::Log take_lines_of(const access_log::Log& log,
   return out;
 }
 
-json lacking_lines_json(const access_log::Log& log, std::set<const access_log::Access*> accesses) {
-  json out = json::array();
+std::vector<v1::UnreportedLine> lacking_lines(const access_log::Log& log,
+                                              std::set<const access_log::Access*> accesses) {
+  std::vector<v1::UnreportedLine> out;
   const access_log::Log first = take_lines_of(log, accesses, api::kPageMax);
   for (const access_log::Line& line : first.lines) {
-    out.push_back({{"line", line.place},
-                   {"number", line.number},
-                   {"time_ms", line.time->value},
-                   {"login", line.login},
-                   {"kind", enum_name(line.kind)}});
+    out.push_back({.line = line.place,
+                   .number = line.number,
+                   .time_ms = *line.time,
+                   .login = line.login,
+                   .kind = line.kind});
   }
   return out;
 }
 
-Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
+Result<v1::CheckLogExport::Out> check_export(KeptLogs& logs, const ApiCall& call,
+                                             const v1::CheckLogExport::In& in) {
   TRY(const SystemView system, system_of_request(logs, call));
-  TRY(const std::uint64_t sends, api::query_number(call.http, "send", 0));
-  TRY(const access_log::Log log, log_of_request(call));
+  TRY(const access_log::Log log, log_of_request(call, in.file));
   access_log::Intake intake = logs.read_anew(system.name, log);
   TRY(ExportCheck check, compare_export(call.services, logs, system.name, intake.accesses));
   auto& lacking = check.lacking;
@@ -65,26 +64,26 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
                          "the node seems to have it under a patient id without a number, and does "
                          "not take it again; see `baolian access lines --unassigned`");
   }
-  json out = {{"compared", intake.accesses.size()},
-              {"not_reported", lacking.size()},
-              {"only_at_node", check.only_at_node},
-              {"unreadable", intake.counts.unreadable},
-              {"notes", intake.notes},
-              {"left_out", log.left_out},
-              {"lines", lacking_lines_json(log, lacking)},
-              {"sent", 0}};
-  add_rejected_lines(call, access_log::RejectedLines::of(log), out);
+  v1::CheckLogExport::Out out{
+      .compared = intake.accesses.size(),
+      .not_reported = lacking.size(),
+      .only_at_node = check.only_at_node,
+      .unreadable = intake.counts.unreadable,
+      .notes = intake.notes,
+      .left_out = log.left_out,
+      .lines = lacking_lines(log, lacking),
+      .rejected = unreadable_lines(access_log::RejectedLines::of(log), in.unreadable_file)};
   TRY(api::log_action(call.services, call.member, "access check", system.name,
                       std::to_string(lacking.size()) + " of " +
                           std::to_string(intake.accesses.size()) + " not reported"));
   for (const access_log::Access* one : check.unassigned) lacking.erase(one);
-  bool fills_gaps = sends != 0;
-  for (std::uint64_t sent = 0; sends != 0 && !lacking.empty();) {
+  bool fills_gaps = in.send;
+  while (in.send && !lacking.empty()) {
     TRY(const TakenLog taken,
         logs.take(system.name, take_lines_of(log, lacking, 10'000), sender_of_request(call)));
-    out["sent"] = sent += taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
+    out.sent += taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
     if (taken.with_other_patient > 0) {
-      out["notes"].push_back(
+      out.notes.emplace_back(
           "some lines came before with another patient, and now count for both. If the first "
           "patient was wrong: baolian access send --replace");
     }
@@ -97,7 +96,7 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
     const auto [first, last] = std::ranges::minmax(intake.accesses, {}, &access_log::Access::time);
     logs.forget_unreadable(system.name, first.time, last.time);
   }
-  return out.dump();
+  return out;
 }
 
 /// The lines may name documents and patients.
@@ -118,41 +117,41 @@ Result<void> log_looks(const ApiCall& call, const char* action, std::set<std::st
   return api::log_looks(call.services, call.member, action, persons);
 }
 
-json kept_line_json(const KeptLogs& logs, const std::string& system, const LogPart& part,
-                    const KeptAccess& access) {
+v1::KeptLine kept_line(const KeptLogs& logs, const std::string& system, const LogPart& part,
+                       const KeptAccess& access) {
   const LoginHolder reader = logs.reader_of(access.login).at(access.time);
-  return {{"time_ms", access.time.value},
-          {"patient", access_log::first_id(access.patient)},
-          {"ids", access.patient},
-          {"login", access.login},
-          {"code", access.reader.hex()},
-          {"name", reader.name},
-          {"department", reader.department},
-          {"kind", enum_name(access.kind)},
-          {"heading", part.heading},
-          {"text", part.lines.at(access.line)},
-          {"received_ms", part.received.value},
-          {"corrected", logs.is_withdrawn(system, access)},
-          {"sender", part.sender}};
+  return {.time_ms = access.time,
+          .patient = std::string(access_log::first_id(access.patient)),
+          .ids = access.patient,
+          .login = access.login,
+          .code = access.reader,
+          .name = reader.name,
+          .department = reader.department,
+          .kind = access.kind,
+          .heading = part.heading,
+          .text = part.lines.at(access.line),
+          .received_ms = part.received,
+          .corrected = logs.is_withdrawn(system, access),
+          .sender = part.sender};
 }
 
-Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
+Result<v1::FindKeptLines::Out> find_kept_lines(const KeptLogs& logs, const ApiCall& call,
+                                               const v1::FindKeptLines::In& in) {
   TRY(const SystemView system, system_of_request(logs, call));
-  TRY(const bool wants_unassigned, api::flag_or(call.body, "unassigned", false));
-  if (wants_unassigned == call.body.contains("person"))
+  if (in.unassigned == in.person.has_value())
     return api::bad_body("give either 'person' or 'unassigned'");
   TRY(const std::string person,
-      wants_unassigned ? std::string() : api::person_number(call.services, call.body));
-  TRY(const std::uint64_t from_ms, api::number_or(call.body, "from_ms", 0, 0, INT64_MAX));
-  TRY(const std::uint64_t to_ms, api::number_or(call.body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
+      in.person ? v1::number_of(call.services, *in.person) : std::string());
+  TRY(const std::uint64_t from_ms, v1::number_or(in.window.from_ms, "from_ms", 0, 0, INT64_MAX));
+  const std::uint64_t to_ms = in.window.to_ms.value_or(UINT64_MAX);
   const TimeMs latest = TimeMs{from_ms} + 32 * access_log::kDayMs;
-  if (!wants_unassigned && std::min(TimeMs{to_ms}, call.services.clock()) > latest) {
+  if (!in.unassigned && std::min(TimeMs{to_ms}, call.services.clock()) > latest) {
     return api::bad_body("name a period of at most 31 days; `baolian audit person` shows the days");
   }
-  TRY(record_look(call, "kept lines", wants_unassigned ? "unassigned" : person));
-  std::multimap<TimeMs, json> found;
+  TRY(record_look(call, "kept lines", in.unassigned ? "unassigned" : person));
+  std::vector<v1::KeptLine> found;
   std::set<std::string> persons;
-  const auto& table = wants_unassigned ? kHeldLogParts : kLogParts;
+  const auto& table = in.unassigned ? kHeldLogParts : kLogParts;
   TRY(each_log_part(call.services.store, table, system.name, hour_at(call, TimeMs{from_ms}),
                     TimeMs{to_ms}, [&](const LogPart& part) {
                       for (const KeptAccess& one : part.accesses) {
@@ -160,21 +159,22 @@ Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
                             one.time.value >= to_ms)
                           continue;
                         if (found.size() == api::kPageMax) break;
-                        found.emplace(one.time, kept_line_json(logs, system.name, part, one));
+                        found.push_back(kept_line(logs, system.name, part, one));
                         add_persons_of(logs, system.name, one, persons);
                       }
                       return found.size() < api::kPageMax;
                     }));
   persons.erase(person);  // the question names that one
   TRY(log_looks(call, "access lines", std::move(persons)));
-  json out = {{"lines", json::array()}, {"more", found.size() == api::kPageMax}};
-  for (auto& [time, line] : found) out["lines"].push_back(std::move(line));
-  return out.dump();
+  std::ranges::stable_sort(found, {}, &v1::KeptLine::time_ms);
+  const bool is_full = found.size() == api::kPageMax;
+  return v1::FindKeptLines::Out{.lines = std::move(found), .more = is_full};
 }
 
-Result<std::string> open_report(const KeptLogs& logs, const ApiCall& call) {
+Result<v1::OpenAccessReport::Out> open_report(const KeptLogs& logs, const ApiCall& call,
+                                              const v1::OpenAccessReport::In& in) {
   TRY(const SystemView system, system_of_request(logs, call));
-  TRY(const std::uint64_t number, api::number_or(call.body, "report", 0, 1, UINT64_MAX));
+  const std::uint64_t number = in.report;
   const SystemId id = system_id(system.name);
   const Error gone =
       fail(Errc::not_found, "this report has no rows, or its lines are no longer kept");
@@ -183,7 +183,7 @@ Result<std::string> open_report(const KeptLogs& logs, const ApiCall& call) {
   if (rows.empty() || rows[0].key.first != id || rows[0].value.first_report > number) return gone;
   const LogOpening& opening = rows[0].value;
   TRY(record_look(call, "original of report", system.name + " " + std::to_string(number)));
-  json lines = json::array();
+  std::vector<std::string> lines;
   Bytes hashes;
   std::set<std::string> persons;
   for (const PartName& name : opening.parts) {
@@ -196,70 +196,19 @@ Result<std::string> open_report(const KeptLogs& logs, const ApiCall& call) {
     for (const KeptAccess& one : part->accesses) add_persons_of(logs, system.name, one, persons);
   }
   TRY(log_looks(call, "access original", std::move(persons)));
-  return json{{"first_report", opening.first_report},
-              {"last_report", rows[0].key.second.value},
-              {"salt", opening.salt.hex()},
-              {"log", commit_lines(opening.salt, hashes).hex()},
-              {"lines", std::move(lines)}}
-      .dump();
+  return v1::OpenAccessReport::Out{.first_report = opening.first_report,
+                                   .last_report = rows[0].key.second.value,
+                                   .salt = opening.salt,
+                                   .log = commit_lines(opening.salt, hashes),
+                                   .lines = std::move(lines)};
 }
 
 }  // namespace
 
 std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
-  constexpr Roles kInspectors = {Role::data_officer, Role::compliance};
-  return {
-      {.method = "POST",
-       .path = "/v1/accesses/*/check",
-       /// `lines` has the first 1,000 that were not reported. `only_at_node` covers the time
-       /// between the export's first and last line.
-       .summary = "Compares an export of a system's log with what the node got.",
-       .roles = kInspectors,
-       .retry = Retry::runs_again,
-       .parameters = {{"columns"},
-                      {"rows"},
-                      {"sheet"},
-                      {"encoding"},
-                      {"sender"},
-                      {"send", Field::flag},
-                      {"unreadable_file", Field::flag}},
-       .takes_file = true,
-       .is_known_by_content = true,
-       .in_upgrade_mode = true,
-       .answer =
-           std::string("compared:int not_reported:int only_at_node:int unreadable:int sent:int "
-                       "notes:[text] left_out:[text] "
-                       "lines:[{line:int number time_ms:int login kind:AccessKind="
-                       "'opened'|'listed'|'copied'|'changed'}]") +
-           kRejectedMembers,
-       .handler = std::bind_front(check_export, std::ref(logs))},
-      {.method = "POST",
-       .path = "/v1/accesses/*/lines",
-       /// Takes `person` with a period of at most 31 days, or `unassigned`. Returns up to 1,000
-       /// lines. The question is recorded.
-       .summary = "The kept lines about a person, or those without one.",
-       .roles = kInspectors,
-       .retry = Retry::runs_again,
-       .members = api::window_fields() + Fields{api::person_field(), {"unassigned", Field::flag}},
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = "lines:[{time_ms:int patient ids login code name department kind:AccessKind "
-                 "heading text "
-                 "received_ms:int corrected:bool sender}] more:bool",
-       .handler = std::bind_front(find_kept_lines, std::cref(logs))},
-      {.method = "POST",
-       .path = "/v1/accesses/*/original",
-       /// `lines` and `salt` give the hash `log` in the reports from `first_report` to
-       /// `last_report`. The question is recorded.
-       .summary = "The lines and the salt that open the hash in a report.",
-       .roles = kInspectors,
-       .retry = Retry::runs_again,
-       .members = {required({"report", Field::count})},
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = "first_report:int last_report:int salt log lines:[text]",
-       .handler = std::bind_front(open_report, std::cref(logs))},
-  };
+  return {v1::route<v1::CheckLogExport>(std::bind_front(check_export, std::ref(logs))),
+          v1::route<v1::FindKeptLines>(std::bind_front(find_kept_lines, std::cref(logs))),
+          v1::route<v1::OpenAccessReport>(std::bind_front(open_report, std::cref(logs)))};
 }
 
 }  // namespace baolian::node

@@ -10,41 +10,37 @@
 namespace baolian::node {
 namespace {
 
-Result<audit::json> key_row(const Services& services, const KeyChange& change) {
-  using audit::json;
+Result<v1::ShownKeyChange> key_row(const Services& services, const KeyChange& change) {
   const contracts::SubjectId& subject = change.content.subject;
-  const std::optional<PublicKey>& key = change.content.key;
-  json out = {
-      {"time_ms", change.entry.time.value},
-      {"height", change.entry.height == Height{} ? json() : json(change.entry.height.value)},
-      {"leaf", change.entry.operation},
-      {"change", key ? "registered" : "removed"},
-      {"key", key ? json(key->hex()) : json()},
-      {"institution", change.attested_by.hex()},
-      {"institution_name", institution_name(services.state(), change.attested_by)},
-      {"audience_name",
-       subject.is_care() ? "care" : institution_name(services.state(), subject.audience)}};
+  v1::ShownKeyChange out{
+      .time_ms = change.entry.time,
+      .leaf = change.entry.operation,
+      .change = change.content.key ? "registered" : "removed",
+      .key = change.content.key,
+      .institution = change.attested_by,
+      .institution_name = institution_name(services.state(), change.attested_by),
+      .audience_name =
+          subject.is_care() ? "care" : institution_name(services.state(), subject.audience)};
+  if (change.entry.height != Height{}) out.height = change.entry.height;
   if (const std::string name = counter_name(services, change.attested_by);
-      hides_other_hospitals(services) && out["institution_name"] != name) {
+      hides_other_hospitals(services) && out.institution_name != name) {
+    out.institution = {};
+    out.institution_name = name;
     // The block leads to the institution too.
-    out.update({{"institution", InstitutionId{}.hex()},
-                {"institution_name", name},
-                {"height", nullptr},
-                {"leaf", 0}});
+    out.height.reset();
+    out.leaf = 0;
   }
   if (change.attested_by != services.self) return out;
-  TRY(const auto member, taker_of_form(services, change.content.evidence));
-  if (!member) return out;
-  out["member"] = member->hex();
-  TRY(const auto name, services.store.get(kMemberNames, *member));
-  if (name) out["member_name"] = *name;
+  TRY(out.member, taker_of_form(services, change.content.evidence));
+  if (!out.member) return out;
+  TRY(out.member_name, services.store.get(kMemberNames, *out.member));
   return out;
 }
 
 }  // namespace
 
-Result<audit::json> key_rows(const Services& services, const Subjects& subjects,
-                             const audit::Window& window) {
+Result<std::vector<v1::ShownKeyChange>> key_rows(const Services& services, const Subjects& subjects,
+                                                 const audit::Window& window) {
   std::vector<KeyChange> all;
   for (const contracts::SubjectId& subject : subjects) {
     const std::vector<KeyChange> changes = key_changes(services.chain, subject);
@@ -56,7 +52,7 @@ Result<audit::json> key_rows(const Services& services, const Subjects& subjects,
     all.back().entry.time = present->registered_at;
   }
   std::ranges::stable_sort(all, {}, [](const KeyChange& one) { return one.entry.time; });
-  audit::json out = audit::json::array();
+  std::vector<v1::ShownKeyChange> out;
   for (const KeyChange& change : all) {
     if (change.entry.time < window.from || change.entry.time >= window.to) continue;
     TRY(out.emplace_back(), key_row(services, change));

@@ -8,7 +8,7 @@ namespace baolian::node {
 
 /// Each registration and removal of the period, by time. Only the institution that took the form
 /// down can name its member. Returns: errors of the local store.
-Result<audit::json> key_rows(const Services& services, const Subjects& subjects,
-                             const audit::Window& window);
+Result<std::vector<v1::ShownKeyChange>> key_rows(const Services& services, const Subjects& subjects,
+                                                 const audit::Window& window);
 
 }  // namespace baolian::node

@@ -1,7 +1,6 @@
 #include "node/audit/legal_bases.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <utility>
@@ -16,19 +15,17 @@
 namespace baolian::node {
 namespace {
 
-using nlohmann::json;
-
-json consent_basis(const Services& services, const contracts::ConsentState& consent) {
-  json out = {{"basis_id", consent.terms.id.hex()},
-              {"kind", "consent"},
-              {"institution", consent.terms.grantee.hex()},
-              {"institution_name", institution_name(services.state(), consent.terms.grantee)},
-              {"attested_by_name", institution_name(services.state(), consent.attested_by)},
-              {"from_ms", std::max(consent.terms.from, consent.attested_at).value},
-              {"to_ms", consent.terms.to.value}};
+v1::LegalBasis consent_basis(const Services& services, const contracts::ConsentState& consent) {
+  v1::LegalBasis out{.basis_id = contracts::id_cast<Hash>(consent.terms.id),
+                     .kind = "consent",
+                     .institution = consent.terms.grantee,
+                     .institution_name = institution_name(services.state(), consent.terms.grantee),
+                     .from_ms = std::max(consent.terms.from, consent.attested_at),
+                     .to_ms = consent.terms.to,
+                     .attested_by_name = institution_name(services.state(), consent.attested_by)};
   if (hides_other_hospitals(services))
-    out["attested_by_name"] = counter_name(services, consent.attested_by);
-  if (end_of(consent) == consent.revoked_at) out["ended_ms"] = consent.revoked_at.value;
+    out.attested_by_name = counter_name(services, consent.attested_by);
+  if (end_of(consent) == consent.revoked_at) out.ended_ms = consent.revoked_at;
   return out;
 }
 
@@ -45,27 +42,25 @@ std::optional<TimeMs> claim_ended_at(const ledger::Chain& chain, const ClaimId& 
   return std::nullopt;
 }
 
-json claim_basis(const Services& services, const ClaimId& id, const contracts::ClaimState& claim,
-                 const InstitutionId& reader) {
-  json out = {{"basis_id", id.hex()},
-              {"kind", "claim"},
-              {"institution", reader.hex()},
-              {"institution_name", institution_name(services.state(), reader)},
-              {"from_ms", claim.filed_at.value},
-              {"to_ms", nullptr}};
+v1::LegalBasis claim_basis(const Services& services, const ClaimId& id,
+                           const contracts::ClaimState& claim, const InstitutionId& reader) {
+  v1::LegalBasis out{.basis_id = contracts::id_cast<Hash>(id),
+                     .kind = "claim",
+                     .institution = reader,
+                     .institution_name = institution_name(services.state(), reader),
+                     .from_ms = claim.filed_at};
   const bool is_over = claim.phase == contracts::ClaimPhase::withdrawn ||
                        claim.phase == contracts::ClaimPhase::void_;
   // The reporter may still read under such a claim.
-  if (is_over && reader == claim.insurer()) {
-    if (const auto end = claim_ended_at(services.chain, id)) out["ended_ms"] = end->value;
-  }
+  if (is_over && reader == claim.insurer()) out.ended_ms = claim_ended_at(services.chain, id);
   return out;
 }
 
 }  // namespace
 
-void add_bases(json& answer, const Services& services, const AccessList& accesses,
-               const std::vector<contracts::SubjectId>& subjects) {
+LegalBases legal_bases(const Services& services, const AccessList& accesses,
+                       const std::vector<contracts::SubjectId>& subjects,
+                       const std::vector<v1::ShownReportedRow>& reported) {
   std::set<InstitutionId> readers;
   std::set<ConsentId> consents;
   std::set<std::pair<ClaimId, InstitutionId>> claims;
@@ -79,9 +74,7 @@ void add_bases(json& answer, const Services& services, const AccessList& accesse
       claims.emplace(contracts::id_cast<ClaimId>(row.basis.id), row.originator.institution);
     }
   }
-  for (const json& row : answer.value("reported", json::array())) {
-    readers.insert(*InstitutionId::from_hex_text(row.at("reader").get<std::string>()));
-  }
+  for (const v1::ShownReportedRow& row : reported) readers.insert(row.reader);
   ConsentsLeftOut left_out;
   for (const contracts::SubjectId& subject : subjects) {
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
@@ -91,17 +84,16 @@ void add_bases(json& answer, const Services& services, const AccessList& accesse
         consents.insert(consent.terms.id);
     }
   }
-  json bases = json::array();
+  LegalBases out{.rows = {}, .consents_left_out = left_out.attested};
   for (const ConsentId& id : consents) {
     const auto consent = contracts::find_consent(services.state(), id);
-    if (consent) bases.push_back(consent_basis(services, *consent));
+    if (consent) out.rows.push_back(consent_basis(services, *consent));
   }
   for (const auto& [id, reader] : claims) {
     const auto claim = contracts::find_claim(services.state(), id);
-    if (claim) bases.push_back(claim_basis(services, id, *claim, reader));
+    if (claim) out.rows.push_back(claim_basis(services, id, *claim, reader));
   }
-  answer["bases"] = std::move(bases);
-  if (left_out.attested > 0) answer["consents_left_out"] = left_out.attested;
+  return out;
 }
 
 }  // namespace baolian::node

@@ -9,10 +9,15 @@
 
 namespace baolian::node {
 
-/// Adds "bases" to an answer: those under which an access was allowed, and all consents that
-/// `subjects` gave to the readers, also to those of "reported". Adds "consents_left_out" if there
-/// are too many of them.
-void add_bases(nlohmann::json& answer, const Services& services, const AccessList& accesses,
-               const std::vector<contracts::SubjectId>& subjects);
+struct LegalBases {
+  std::vector<v1::LegalBasis> rows;
+  std::size_t consents_left_out = 0;  ///< if there are too many
+};
+
+/// The bases under which an access was allowed, and all consents that `subjects` gave to the
+/// readers, also to those of `reported`.
+LegalBases legal_bases(const Services& services, const AccessList& accesses,
+                       const std::vector<contracts::SubjectId>& subjects = {},
+                       const std::vector<v1::ShownReportedRow>& reported = {});
 
 }  // namespace baolian::node

@@ -11,50 +11,39 @@
 #include "ledger/genesis_json.h"
 #include "ledger/json.h"
 #include "node/audit/access_rows.h"
+#include "node/audit/api/lists_api.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
 #include "node/audit/legal_bases.h"
+#include "node/audit/person_accesses.h"
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/base/audit_log_page.h"
 #include "node/runtime/store/commitment_openings.h"
 
 namespace baolian::node {
 namespace {
 
-using audit::json;
 using audit::log_of;
 using ledger::LogId;
 using ledger::LogKind;
 
 constexpr std::uint64_t kMemberPageMax = 10'000;
 
-/// Reads the institution from the query parameter `name`. It must be on the chain.
-Result<InstitutionId> read_institution(const Services& services, const net::HttpRequest& request,
-                                       const char* name) {
-  const auto found = request.query.find(name);
-  if (found == request.query.end()) {
-    return api::bad_body(std::string("'") + name + "' must be the id of an institution");
-  }
-  TRY(const auto id, api::id_from<InstitutionId>(found->second, name));
-  if (!services.state().read(contracts::keys::institution(id))) {
-    return fail(Errc::not_found, "no institution of this chain has that id");
-  }
-  return id;
+Result<void> check_on_chain(const Services& services, const InstitutionId& id) {
+  if (services.state().read(contracts::keys::institution(id))) return ok();
+  return fail(Errc::not_found, "no institution of this chain has that id");
 }
 
-json listed_accesses(const Services& services, const std::vector<LogId>& logs,
-                     const AccessList& list) {
-  json lists = json::array();
+v1::AccessCoverage coverage_of_logs(const Services& services, const std::vector<LogId>& logs,
+                                    const audit::Window& window, const AccessList& list) {
+  v1::AccessCoverage out{.period = audit::period_of(window), .gaps = gaps_of(list)};
   for (const LogId& log : logs) {
-    json one = audit::log_json(services.chain, log);
-    if (one["count"] != 0 || logs.size() == 1) lists.push_back(std::move(one));
+    v1::ShownChainList one = audit::list_answer(services.chain, log);
+    if (one.count != 0 || logs.size() == 1) out.lists.push_back(std::move(one));
   }
-  json out = {{"accesses", accesses_json(services.state(), list)}, {"lists", std::move(lists)}};
-  add_gaps(out, list);
   return out;
 }
 
@@ -67,8 +56,9 @@ bool sees_amounts(const Services& services, const contracts::MemberState& member
 
 /// Finds the payout for a row of the payouts' log and adds claim, decision and hospital to the row.
 std::optional<contracts::ClaimPaid> add_payout(const Services& services,
-                                               const ledger::SharedLeaves& leaves, json& row) {
-  const auto leaf = row["leaf"].get<std::size_t>();
+                                               const ledger::SharedLeaves& leaves,
+                                               v1::AuditedPayout& row) {
+  const std::size_t leaf = row.entry.leaf;
   if (!leaves || leaf >= leaves->size()) return std::nullopt;
   const auto receipt = decode<ledger::Receipt>((*leaves)[leaf].receipt);
   if (!receipt) return std::nullopt;
@@ -78,40 +68,36 @@ std::optional<contracts::ClaimPaid> add_payout(const Services& services,
     paid = contracts::ClaimPaid{{}, decided->claim, decided->insurer, decided->number, false};
   }
   if (!paid) return std::nullopt;
-  row["claim"] = paid->claim.hex();
-  row["decision"] = paid->number;
+  row.claim = paid->claim;
+  row.decision = paid->number;
   const auto claim = contracts::find_claim(services.state(), paid->claim);
-  if (claim) row["reporter_name"] = institution_name(services.state(), claim->reporter);
+  if (claim) row.reporter_name = institution_name(services.state(), claim->reporter);
   return paid;
 }
 
-constexpr const char* kPayoutsAnswer =
-    "...LogPage ...Period insurer_name currency amounts_shown:bool entries:[{...LogEntry "
-    "claim? decision?:int reporter_name? amount_fen?:int nothing_paid?:bool "
-    "cancels_repayment?:bool}]";
-
 /// What the bank moved or the monthly account got; negative if money came back.
-void add_amount(const Services& services, const contracts::ClaimPaid& paid, json& row) {
+void add_amount(const Services& services, const contracts::ClaimPaid& paid,
+                v1::AuditedPayout& row) {
   const auto amounts = services.openings.amounts(services.state(), paid.claim, paid.number);
   if (!amounts) return;
   const auto moved = amounts->payee == PayeeKind::person
                          ? moved_by_bank(services.store, paid.claim, paid.number)
                          : Result<std::int64_t>(amounts->difference);
   if (!moved) return;
-  row["amount_fen"] = *moved;
-  row["nothing_paid"] = *moved == 0;
-  if (amounts->cancels_repayment) row["cancels_repayment"] = true;
+  row.amount_fen = *moved;
+  row.nothing_paid = *moved == 0;
+  if (amounts->cancels_repayment) row.cancels_repayment = true;
 }
 
 /// Adds payouts to the rows. Amounts come from bills, so the access is recorded first.
-Result<void> add_payouts(const Services& services, const contracts::MemberState& member, json& rows,
-                         bool with_amounts) {
-  std::vector<std::pair<json*, contracts::ClaimPaid>> found;
+Result<void> add_payouts(const Services& services, const contracts::MemberState& member,
+                         std::vector<v1::AuditedPayout>& rows, bool with_amounts) {
+  std::vector<std::pair<v1::AuditedPayout*, contracts::ClaimPaid>> found;
   std::set<ClaimId> claims;
   Height read;
   ledger::SharedLeaves leaves;
-  for (json& row : rows) {
-    const Height height{row["height"].get<std::uint64_t>()};
+  for (v1::AuditedPayout& row : rows) {
+    const Height height = row.entry.height;
     if (height != std::exchange(read, height)) leaves = services.chain.shared_leaves(height);
     const auto paid = add_payout(services, leaves, row);
     if (!paid || !with_amounts) continue;
@@ -127,41 +113,21 @@ Result<void> add_payouts(const Services& services, const contracts::MemberState&
   return ok();
 }
 
-json member_json(const ledger::Member& member) {
-  json out = {{"member", member.id.hex()},
-              {"kind", std::string(enum_name(member.kind))},
-              {"roles", api::enum_list(member.roles)},
-              {"valid_from_ms", member.valid_from.value},
-              {"valid_to_ms", member.valid_to.value}};
+v1::AuditedMember audited_member(const ledger::Member& member) {
+  v1::AuditedMember out{.member = member.id,
+                        .kind = std::string(enum_name(member.kind)),
+                        .roles = member.roles,
+                        .valid_from_ms = member.valid_from,
+                        .valid_to_ms = member.valid_to};
   if (member.kind == ledger::MemberKind::system) {
-    out["software"] = member.software;
-    out["responsible"] = member.responsible.hex();
+    out.software = member.software;
+    out.responsible = member.responsible;
   }
-  return out;
-}
-
-/// Which members an answer has: those of `only`, or of all, whose signing key follows `after`.
-struct MemberPage {
-  std::optional<InstitutionId> only;
-  std::optional<PublicKey> after;
-  std::uint64_t limit = kMemberPageMax;  ///< for each institution
-};
-
-Result<MemberPage> read_member_page(const Services& services, const net::HttpRequest& request) {
-  MemberPage out;
-  if (request.query.contains("institution")) {
-    TRY(out.only, read_institution(services, request, "institution"));
-  }
-  if (const auto after = request.query.find("after"); after != request.query.end()) {
-    if (!out.only) return api::bad_body("'after' needs the 'institution' whose 'next' it is");
-    TRY(out.after, api::id_from<PublicKey>(after->second, "after"));
-  }
-  TRY(out.limit, api::query_limit(request, kMemberPageMax));
   return out;
 }
 
 struct ValidMembers {
-  json rows = json::array();
+  std::vector<v1::AuditedMember> rows;
   PublicKey last;
   bool has_more = false;
 };
@@ -170,12 +136,13 @@ struct ValidMembers {
 Result<std::map<InstitutionId, ValidMembers>> valid_members(
     const ledger::StateReader& state, const MemberHistory& history,
     const std::map<InstitutionId, TimeMs>& joined, const audit::Window& window,
-    const MemberPage& page) {
+    const v1::AuditMembers::In& page) {
+  const std::uint64_t limit = std::min(page.limit.value_or(kMemberPageMax), kMemberPageMax);
   std::map<InstitutionId, ValidMembers> out;
   const auto add = [&](contracts::MemberState found) -> Result<void> {
     ledger::Member& member = found.member;
     ValidMembers& list = out[found.institution];
-    const bool is_skipped = (page.only && found.institution != *page.only) ||
+    const bool is_skipped = (page.institution && found.institution != *page.institution) ||
                             (page.after && member.signing_key <= *page.after);
     if (is_skipped || list.has_more) return ok();
     TRY(const auto enrolled, history.enrolled(found.institution, member.id));
@@ -183,9 +150,9 @@ Result<std::map<InstitutionId, ValidMembers>> valid_members(
     const TimeMs since = enrolled.value_or(came == joined.end() ? TimeMs{} : came->second);
     member.valid_from = std::max(member.valid_from, since);
     if (member.valid_from >= window.to || window.from >= member.valid_to) return ok();
-    list.has_more = list.rows.size() == page.limit;
+    list.has_more = list.rows.size() == limit;
     if (list.has_more) return ok();
-    list.rows.push_back(member_json(member));
+    list.rows.push_back(audited_member(member));
     list.last = member.signing_key;
     return ok();
   };
@@ -242,247 +209,174 @@ AccessList refused_accesses(const Services& services, const RecordId& record,
   return out;
 }
 
-constexpr const char* kRecordAccessMembers =
-    "...Coverage accesses:[Access] erasures:[ErasureEntry] bases:[LegalBasis] record "
-    "refused:int|null";
-
-Result<std::string> list_record_accesses(ListRights& rights, const ApiCall& call) {
+Result<v1::AuditRecord::Out> list_record_accesses(ListRights& rights, const ApiCall& call,
+                                                  const v1::AuditRecord::In& in) {
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.http));
-  TRY(const RecordId id, audit::find_record_id(services.state(), call.path[3]));
+  const audit::Window window = audit::window_of(in.window);
+  TRY(const RecordId id, audit::find_record_id(services.state(), in.id));
   const std::vector<LogId> logs = {log_of(LogKind::reads_of_record, id)};
   TRY(rights.admit(call, logs.front()));
   const AccessList found = accesses_of(services.chain, logs, window.from, window.to);
-  json out = listed_accesses(services, logs, found);
-  out["erasures"] = erasure_entries_json(services.state(), found);
-  add_bases(out, services, found, {});
-  out["record"] = id.hex();
+  v1::AuditRecord::Out out{.record = id,
+                           .coverage = coverage_of_logs(services, logs, window, found),
+                           .accesses = accesses_answer(services.state(), found),
+                           .erasures = erasures_answer(services.state(), found),
+                           .bases = legal_bases(services, found).rows};
   const AccessList refused = refused_accesses(services, id, window);
   // Without a number, the refused accesses were not all read.
   const bool is_whole = !refused.more_from && refused.missing == 0 && refused.unreadable == 0;
-  out["refused"] = is_whole ? json(refused.rows.size()) : json(nullptr);
-  out["left_out"] = json::array();
+  if (is_whole) out.refused = refused.rows.size();
   const auto state = contracts::find_record(services.state(), id);
   const bool has_claim =
       state && state->subject && state->record_class == contracts::RecordClass::bill;
-  if (has_claim) audit::add_letter_readers(services, out["left_out"]);
-  audit::add_window(out, window);
-  return out.dump();
+  if (has_claim) audit::add_letter_readers(services, out.coverage.gaps.left_out);
+  // An authority holds no bill, so the chain does not name its staff as readers.
+  const auto is_asked = [&](const auto& claim) { return claim.payload.record == id; };
+  if (is_authority(services))
+    TRY(add_own_staff(services, is_asked, window, out.accesses, out.coverage.gaps));
+  add_known_names(call, out.accesses);
+  return out;
 }
 
 /// Denials for the members of one institution, or of all whose denials the member may see, or for
 /// one record.
-Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
+Result<v1::AuditDenials::Out> list_denials(ListRights& rights, const ApiCall& call,
+                                           const v1::AuditDenials::In& in) {
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.http));
-  std::vector<LogId> logs = {log_of(LogKind::denials_by_institution, services.self)};
-  if (call.http.query.contains("institution")) {
-    TRY(const InstitutionId one, read_institution(services, call.http, "institution"));
-    logs.front().id = contracts::id_cast<Hash>(one);
+  const audit::Window window = audit::window_of(in.window);
+  std::vector<LogId> logs = {
+      log_of(LogKind::denials_by_institution, in.institution.value_or(services.self))};
+  if (in.institution) {
+    TRY(check_on_chain(services, *in.institution));
     TRY(rights.admit(call, logs.front()));
   } else if (is_authority(services)) {
     logs = audit::all_denial_logs(services.state());
   }
-  json out;
-  json left_out = json::array();
-  audit::add_unrecorded_denials(services.chain, window, left_out);
-  if (const auto record = call.http.query.find("record"); record != call.http.query.end()) {
-    TRY(const RecordId id, audit::find_record_id(services.state(), record->second));
+  v1::AuditDenials::Out out;
+  AccessList found;
+  bool has_more_elsewhere = false;
+  if (in.record) {
+    TRY(const RecordId id, audit::find_record_id(services.state(), *in.record));
     TRY(rights.admit(call, log_of(LogKind::reads_of_record, id)));
-    AccessList found = refused_accesses(services, id, window);
-    if (std::erase_if(found.rows, std::bind_front(is_hidden_row, std::cref(services))) > 0)
-      left_out.push_back(audit::left_out_row("denials_elsewhere"));
-    out = listed_accesses(services, logs, found);
-    if (!is_authority(services)) out["not_in_evidence"] = of_others(services, found);
-    out["record"] = id.hex();
+    found = refused_accesses(services, id, window);
+    has_more_elsewhere =
+        std::erase_if(found.rows, std::bind_front(is_hidden_row, std::cref(services))) > 0;
+    out.record = id;
+  } else if (!in.institution && !is_authority(services)) {
+    found = refused_here(services, window);
+    has_more_elsewhere = true;
   } else {
-    const bool is_here = !call.http.query.contains("institution") && !is_authority(services);
-    const AccessList found = is_here ? refused_here(services, window)
-                                     : accesses_of(services.chain, logs, window.from, window.to);
-    out = listed_accesses(services, logs, found);
-    out["not_in_evidence"] = of_others(services, found);
-    if (is_here) left_out.push_back(audit::left_out_row("denials_elsewhere"));
+    found = accesses_of(services.chain, logs, window.from, window.to);
   }
-  out["left_out"] = std::move(left_out);
-  audit::add_window(out, window);
-  return out.dump();
+  out.coverage = coverage_of_logs(services, logs, window, found);
+  out.accesses = accesses_answer(services.state(), found);
+  if (!in.record || !is_authority(services)) out.not_in_evidence = of_others(services, found);
+  auto& left_out = out.coverage.gaps.left_out;
+  audit::add_unrecorded_denials(services.chain, window, left_out);
+  if (has_more_elsewhere) left_out.push_back(audit::left_out_row("denials_elsewhere"));
+  return out;
 }
 
-Result<std::string> list_overdue(const ApiCall& call) {
-  TRY(const audit::Window window, audit::read_window(call.http));
-  TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  json out = missed_deadlines(call.services, window.from, window.to, after);
-  audit::add_window(out, window);
-  return out.dump();
+Result<v1::AuditOverdue::Out> list_overdue(const ApiCall& call, const v1::AuditOverdue::In& in) {
+  const audit::Window window = audit::window_of(in.window);
+  return missed_deadlines(call.services, window.from, window.to, in.after);
 }
 
-Result<std::string> list_payouts(ListRights& rights, const ApiCall& call) {
+Result<v1::AuditPayouts::Out> list_payouts(ListRights& rights, const ApiCall& call,
+                                           const v1::AuditPayouts::In& in) {
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.http));
-  TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  TRY(const InstitutionId insurer, read_institution(services, call.http, "insurer"));
-  const LogId log = log_of(LogKind::payouts_of_insurer, insurer);
+  const audit::Window window = audit::window_of(in.window);
+  if (!in.insurer) return api::bad_body("'insurer' must be the id of an institution");
+  TRY(check_on_chain(services, *in.insurer));
+  const LogId log = log_of(LogKind::payouts_of_insurer, *in.insurer);
   TRY(rights.admit(call, log));
-  json out = json::parse(log_page_json(
-      services.chain,
-      {.log = log, .from = window.from, .to = window.to, .after = after, .limit = api::kPageMax}));
-  const bool with_amounts = sees_amounts(services, call.member, insurer);
-  TRY(add_payouts(services, call.member, out["entries"], with_amounts));
-  out["insurer_name"] = institution_name(services.state(), insurer);
-  out["currency"] = services.genesis.currency;
-  out["amounts_shown"] = with_amounts;
-  audit::add_window(out, window);
-  return out.dump();
+  const LogPageQuery query{
+      .log = log, .from = window.from, .to = window.to, .after = in.after, .limit = api::kPageMax};
+  v1::AuditPayouts::Out out{.page = log_page(services.chain, query),
+                            .period = audit::period_of(window),
+                            .insurer_name = institution_name(services.state(), *in.insurer),
+                            .currency = services.genesis.currency,
+                            .amounts_shown = sees_amounts(services, call.member, *in.insurer)};
+  for (auto& entry : std::exchange(out.page.entries, {})) out.entries.push_back({std::move(entry)});
+  TRY(add_payouts(services, call.member, out.entries, out.amounts_shown));
+  return out;
 }
 
-Result<std::string> list_members(MemberHistory& history, const ApiCall& call) {
+Result<v1::AuditMembers::Out> list_members(MemberHistory& history, const ApiCall& call,
+                                           const v1::AuditMembers::In& in) {
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.http));
+  const audit::Window window = audit::window_of(in.window);
   if (window.to <= services.genesis.created) {
     return api::bad_body("the chain did not exist then: it began later");
   }
-  TRY(const MemberPage page, read_member_page(services, call.http));
+  if (in.institution) TRY(check_on_chain(services, *in.institution));
+  if (in.after && !in.institution) {
+    return api::bad_body("'after' needs the 'institution' whose 'next' it is");
+  }
   const std::map<InstitutionId, TimeMs> since = history.update();
-  TRY(auto members, valid_members(services.state(), history, since, window, page));
-  json institutions = json::array();
+  TRY(auto members, valid_members(services.state(), history, since, window, in));
+  v1::AuditMembers::Out out{audit::period_of(window), services.genesis.created};
   for (const InstitutionId& id : all_institutions(services.state())) {
-    if (page.only && id != *page.only) continue;
+    if (in.institution && id != *in.institution) continue;
     const auto institution = contracts::find_institution(services.state(), id);
     const auto joined = since.find(id);
     const bool came_later = joined != since.end() && joined->second >= window.to;
     const auto removed = removed_at(services.state(), id);
     if (!institution || came_later || (removed && *removed <= window.from)) continue;
     ValidMembers& list = members[id];
-    for (json& one : list.rows) {
-      if (removed && one["valid_to_ms"] > removed->value) one["valid_to_ms"] = removed->value;
+    for (v1::AuditedMember& one : list.rows) {
+      if (removed) one.valid_to_ms = std::min(one.valid_to_ms, *removed);
     }
-    institutions.push_back(
-        {{"institution", id.hex()},
-         {"name", institution->name},
-         {"kinds", api::enum_list(institution->kinds)},
-         {"region", institution->region},
-         {"standing", std::string(enum_name(contracts::standing_of(services.state(), id)))},
-         {"members", std::move(list.rows)},
-         {"next", list.has_more ? json(list.last.hex()) : json(nullptr)}});
+    v1::AuditedInstitution row{
+        .institution = id,
+        .name = institution->name,
+        .region = institution->region,
+        .standing = std::string(enum_name(contracts::standing_of(services.state(), id))),
+        .members = std::move(list.rows)};
+    for (const auto kind : institution->kinds) row.kinds.emplace_back(enum_name(kind));
+    if (list.has_more) row.next = list.last;
+    out.institutions.push_back(std::move(row));
   }
-  json out = {{"institutions", std::move(institutions)},
-              {"created_ms", services.genesis.created.value}};
-  audit::add_window(out, window);
-  return out.dump();
+  return out;
 }
 
 /// The newest certified header, with the proof by which a client checks whether an older header
 /// belongs to its history.
-Result<std::string> prove_checkpoint(const ApiCall& call) {
-  TRY(const std::uint64_t asked, api::query_number(call.http, "height", 0));
+Result<v1::ProveCheckpoint::Out> prove_checkpoint(const ApiCall& call,
+                                                  const v1::ProveCheckpoint::In& in) {
+  const Height asked{in.height};
   const ledger::Chain& chain = call.services.chain;
   const Height newest = chain.certified_height();
   const auto header = chain.header(newest);
   const auto certificate = chain.certificate(newest);
   if (!header || !certificate) return fail(Errc::not_certified, "no block is certified here yet");
   TRY(const std::vector<ledger::EpochTransition> trail, chain.trail(header->epoch));
-  json out = {{"header", ledger::to_json_form(*header)},
-              {"certificate", ledger::to_json_form(*certificate)},
-              {"trail", ledger::to_json_form(trail)},
-              {"then", nullptr},
-              {"history", json::array()}};
-  const auto then = chain.header(Height{asked});
-  if (asked <= newest.value && then) out["then"] = ledger::to_json_form(*then);
-  if (asked < newest.value) {
-    TRY(const std::vector<Hash> path, chain.prove_history(Height{asked}, newest));
-    for (const Hash& hash : path) out["history"].push_back(hash.hex());
+  v1::ProveCheckpoint::Out out;
+  out.header = ledger::to_json_form(*header);
+  out.certificate = ledger::to_json_form(*certificate);
+  for (const auto& one : trail) out.trail.push_back(ledger::to_json_form(one));
+  const auto then = chain.header(asked);
+  if (asked <= newest && then) out.then.emplace(ledger::to_json_form(*then));
+  if (asked < newest) {
+    TRY(out.history, chain.prove_history(asked, newest));
   }
-  return out.dump();
+  return out;
 }
 
-Result<std::string> show_genesis(const ApiCall& call) {
+Result<std::string> show_genesis(const ApiCall& call, const v1::NoInputs&) {
   return ledger::genesis_to_json(call.services.genesis);
-}
-
-std::vector<ApiRoute> proof_routes() {
-  return {
-      {.method = "GET",
-       .path = "/v1/audit/checkpoint",
-       .summary = "The newest certified header, and proof of an older one.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .parameters = {{"height", Field::number}},
-       .in_upgrade_mode = true,
-       .answer = "header:object certificate:object trail:[object] then:object|null history:[text]",
-       .handler = prove_checkpoint},
-      {.method = "GET",
-       .path = "/v1/audit/genesis",
-       .summary = "The genesis file, with which evidence is verified.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .in_upgrade_mode = true,
-       .answer = "*:any",
-       .handler = show_genesis},
-  };
 }
 
 }  // namespace
 
 std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& history) {
-  const std::vector<ApiRoute> lists = {
-      {.method = "GET",
-       .path = "/v1/audit/records/*",
-       .summary = "The accesses to a record.",
-       .roles = kAuditRoles,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields(),
-       .in_upgrade_mode = true,
-       .answer = kRecordAccessMembers,
-       .handler = with_staff(std::bind_front(list_record_accesses, std::ref(rights)))},
-      {.method = "GET",
-       .path = "/v1/audit/denials",
-       /// `not_in_evidence` counts the refusals that the evidence of `lists` lacks.
-       .summary = "Accesses that the chain denied.",
-       .roles = kAuditRoles,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields() + Fields{{"institution"}, {"record"}},
-       .in_upgrade_mode = true,
-       .answer = "...Coverage accesses:[Access] record? not_in_evidence?:int",
-       .handler = std::bind_front(list_denials, std::ref(rights))},
-      {.method = "GET",
-       .path = "/v1/audit/overdue",
-       .summary = "Deadlines that were missed.",
-       .roles = kAuditRoles | Role::claims_adjuster,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields() + Fields{{"after", Field::number}},
-       .in_upgrade_mode = true,
-       .answer =
-           "...Period lists:[ChainList] unreadable:int missing:int next:int|null "
-           "deadlines:[{index:int claim deadline due_ms:int debtor:text|null debtor_name "
-           "raised_ms:int height:int leaf:int insurer_name? reporter_name? system? open?:bool "
-           "month? insurer? reporter?}] "
-           "flags:[{index:int flag about raised_on raised_on_name raised_ms:int height:int "
-           "leaf:int other? other_name? invoices?:int}]",
-       .handler = list_overdue},
-      {.method = "GET",
-       .path = "/v1/audit/payouts",
-       .summary = "The payouts of an insurer.",
-       .roles = kAuditRoles | Role::claims_adjuster,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer = kPayoutsAnswer,
-       .handler = std::bind_front(list_payouts, std::ref(rights))},
-      {.method = "GET",
-       .path = "/v1/audit/members",
-       .summary = "The members that were valid in a period.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .parameters =
-           api::window_fields() + Fields{{"institution"}, {"limit", Field::count}, {"after"}},
-       .in_upgrade_mode = true,
-       .answer = "...Period created_ms:int institutions:[{institution name kinds:[text] region "
-                 "standing next:text|null members:[{member kind roles:[Role] valid_from_ms:int "
-                 "valid_to_ms:int software? responsible?}]}]",
-       .handler = std::bind_front(list_members, std::ref(history))},
-  };
-  return joined({lists, proof_routes()});
+  return {v1::route<v1::AuditRecord>(std::bind_front(list_record_accesses, std::ref(rights))),
+          v1::route<v1::AuditDenials>(std::bind_front(list_denials, std::ref(rights))),
+          v1::route<v1::AuditOverdue>(list_overdue),
+          v1::route<v1::AuditPayouts>(std::bind_front(list_payouts, std::ref(rights))),
+          v1::route<v1::AuditMembers>(std::bind_front(list_members, std::ref(history))),
+          v1::route<v1::ProveCheckpoint>(prove_checkpoint),
+          v1::route<v1::ShowAuditGenesis>(show_genesis)};
 }
 
 }  // namespace baolian::node

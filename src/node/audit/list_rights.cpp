@@ -65,7 +65,7 @@ Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {
     TRY(services_.access.record_question(call.member, "audit log", log.id.hex()));
   } else {
     const std::string about = std::string(enum_name(log.kind)) + " " + log.id.hex();
-    TRY(audit::record_question(services_, call, audit::json::object(), {{}, "list", about, {}},
+    TRY(audit::record_question(services_, call, api::json::object(), {{}, "list", about, {}},
                                purpose));
   }
   note_question(member, log.id);

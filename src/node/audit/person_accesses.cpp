@@ -338,16 +338,16 @@ Result<std::set<std::string>> persons_with_stated_bills(const Services& services
   return out;
 }
 
-audit::json reversed_bills_row(const Services& services) {
+v1::LeftOutRow reversed_bills_row(const Services& services) {
   return audit::left_out_row(services, "reversed_bills", services.self);
 }
 
-void add_unseen_visits(const Services& services, audit::json& left_out) {
+void add_unseen_visits(const Services& services, std::vector<v1::LeftOutRow>& left_out) {
   if (hides_other_hospitals(services)) left_out.push_back(audit::left_out_row("other_hospitals"));
   add_lost_keys(services, left_out);
 }
 
-void add_lost_keys(const Services& services, audit::json& left_out) {
+void add_lost_keys(const Services& services, std::vector<v1::LeftOutRow>& left_out) {
   const auto calendar = services.pseudonyms.calendar();
   if (calendar->has_old_keys && !services.subjects.can_derive(kCare)) {
     left_out.push_back(audit::left_out_row("visits_under_old_keys"));

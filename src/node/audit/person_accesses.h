@@ -52,17 +52,20 @@ Result<StatedBills> stated_bills(const Services& services, const RecordsOfVisits
 Result<std::set<std::string>> persons_with_stated_bills(const Services& services,
                                                         std::uint16_t group);
 /// The row of `left_out` for PersonAccesses::in_doubt, without the ids.
-audit::json reversed_bills_row(const Services& services);
+v1::LeftOutRow reversed_bills_row(const Services& services);
 /// Says in `left_out` if this node cannot derive the pseudonyms of some years.
-void add_lost_keys(const Services& services, audit::json& left_out);
+void add_lost_keys(const Services& services, std::vector<v1::LeftOutRow>& left_out);
 /// The same, and whether it leaves out other hospitals.
-void add_unseen_visits(const Services& services, audit::json& left_out);
+void add_unseen_visits(const Services& services, std::vector<v1::LeftOutRow>& left_out);
 
-/// Adds to "accesses" this authority's staff who read letters or decisions of these claims, and to
-/// "left_out" the periods that its staff log has lost.
+/// Adds to `accesses` this authority's staff who read letters or decisions of these claims, and to
+/// `gaps` the periods that its staff log has lost.
 Result<void> add_own_staff(const Services& services,
                            const std::function<bool(const contracts::ClaimState&)>& is_asked,
-                           const audit::Window& window, audit::json& answer,
+                           const audit::Window& window, std::vector<v1::ShownAccess>& accesses,
+                           v1::AccessGaps& gaps,
                            const std::map<RecordId, PersonCorrection>& corrections = {});
+/// The chain has no names. Adds those of own members, and of the regions to which bills were sent.
+void add_known_names(const ApiCall& call, std::vector<v1::ShownAccess>& accesses);
 
 }  // namespace baolian::node

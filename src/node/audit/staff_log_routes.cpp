@@ -6,13 +6,13 @@
 #include "contracts/membership/membership.h"
 #include "formats/fhir/person_number.h"
 #include "node/audit/access_rows.h"
+#include "node/audit/api/lists_api.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/employees/employees.h"
 #include "node/audit/person/question_index.h"
 #include "node/audit/person_accesses.h"
 #include "node/records/access/record_access.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/tables.h"
@@ -20,15 +20,14 @@
 namespace baolian::node {
 namespace {
 
-using audit::json;
-
 using IsAsked = std::function<bool(const contracts::ClaimState&)>;
 using BillCorrections = std::map<RecordId, PersonCorrection>;
 
 /// The access of a member who handed a letter over or read decisions; nullopt for other entries and
 /// other claims.
-std::optional<json> reader_of_claim(const Services& services, const StaffEntry& entry,
-                                    const IsAsked& is_asked, const BillCorrections& corrections) {
+std::optional<v1::ShownAccess> reader_of_claim(const Services& services, const StaffEntry& entry,
+                                               const IsAsked& is_asked,
+                                               const BillCorrections& corrections) {
   const auto id = ClaimId::from_hex_text(entry.about);
   const bool is_letter = entry.action == "letter deliver";
   if ((!is_letter && entry.action != "audit claim") || !id) return std::nullopt;
@@ -41,61 +40,15 @@ std::optional<json> reader_of_claim(const Services& services, const StaffEntry& 
   row.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(*id)};
   row.record = claim->payload;
   if (corrections.contains(row.record.record)) row.correction = corrections.at(row.record.record);
-  json out = access_json(services.state(), row);
-  out["height"] = nullptr;  // the staff log has it, not the chain
-  out["opened"] = is_letter ? "letter" : "decision";
+  v1::ShownAccess out = access_answer(services.state(), row);
+  out.height.reset();  // the staff log has it, not the chain
+  out.opened = is_letter ? "letter" : "decision";
   if (entry.evidence.starts_with(StaffEntry::kRefused)) {
-    out["outcome"] = std::string(enum_name(AccessOutcome::denied));
-    out["code"] = entry.evidence.substr(StaffEntry::kRefused.size());
-    out["why"] = "The insurer gave no letter.";
+    out.outcome = enum_name(AccessOutcome::denied);
+    out.code = entry.evidence.substr(StaffEntry::kRefused.size());
+    out.why = "The insurer gave no letter.";
   }
   return out;
-}
-
-TimeMs time_or(const json& ms, TimeMs fallback) {
-  return ms.is_null() ? fallback : TimeMs{ms.get<std::uint64_t>()};
-}
-
-Result<void> add_staff(const Services& services, const IsAsked& is_asked,
-                       const audit::Window& window, json& answer,
-                       const BillCorrections& corrections) {
-  // A long list goes on in another answer, which has the later entries.
-  const TimeMs end = time_or(answer["more_from_ms"], window.to);
-  json& accesses = answer["accesses"];
-  std::uint64_t next = 0;
-  do {
-    TRY(const StaffLog::Page page,
-        services.access.staff_log().read(next, window.from, end, api::kPageMax));
-    for (const StaffEntry& entry : page.entries) {
-      if (auto row = reader_of_claim(services, entry, is_asked, corrections))
-        accesses.push_back(*std::move(row));
-    }
-    next = page.next;
-  } while (next != 0);
-  std::stable_sort(accesses.begin(), accesses.end(), [](const json& a, const json& b) {
-    return a["time_ms"].get<std::uint64_t>() < b["time_ms"].get<std::uint64_t>();
-  });
-  return ok();
-}
-
-/// The chain has no names. An institution knows those of its own members.
-void name_own_readers(const Services& services, json& accesses) {
-  for (json& row : accesses) {
-    const json member = row.value("asked_by", row["member"]);
-    if (row["reader"] != services.self.hex() || !member.is_string()) continue;
-    const auto id = MemberId::from_hex_text(member.get<std::string>());
-    const auto name = id ? or_throw(services.store.get(kMemberNames, *id)) : std::nullopt;
-    if (name) row["member_name"] = *name;
-  }
-}
-
-void name_homes(const ApiParts& node, json& accesses) {
-  if (!node.region_name) return;
-  for (json& row : accesses) {
-    const auto home = ChainId::from_hex_text(row.value("home", ""));
-    const std::string name = home ? node.region_name(*home) : "";
-    if (!name.empty()) row["home_name"] = name;
-  }
 }
 
 constexpr const char* kLookAtLog = "audit staff";
@@ -132,65 +85,58 @@ struct StaffFilter {
   }
 };
 
-Result<StaffFilter> read_staff_filter(const ApiCall& call) {
-  const auto& query = call.http.query;
+Result<StaffFilter> read_staff_filter(const Services& services, const v1::AuditStaffLog::In& in) {
   StaffFilter out;
-  if (query.contains("employee")) {
-    TRY(const v1::Employee who,
-        audit::find_employee(call.services, query.at("employee"), call.services.self));
+  if (in.employee) {
+    TRY(const v1::Employee who, audit::find_employee(services, *in.employee, services.self));
     if (!who.member) return fail(Errc::not_found, "no member has this name or id");
     out.member = who.member;
   }
-  if (query.contains("action")) out.action = query.at("action");
-  if (query.contains("about")) out.about = query.at("about");
+  out.action = in.action;
+  out.about = in.about;
   out.person = number_asked_about(out.about);
   if (out.person.empty() && out.about.find_first_not_of("0123456789abcdef") != std::string::npos) {
     return api::bad_body("'about' is an ID number, or an id or its first digits in lower case");
   }
-  TRY(const std::uint64_t refused, api::query_number(call.http, "refused", 0));
-  out.only_refused = refused != 0;
+  out.only_refused = in.refused;
   return out;
 }
 
 /// The list has persons' numbers, so each look at it is recorded like a question about a person.
-Result<std::string> list_entries(const ApiCall& call) {
+Result<v1::AuditStaffLog::Out> list_entries(const ApiCall& call, const v1::AuditStaffLog::In& in) {
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.http));
-  TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(const StaffFilter filter, read_staff_filter(call));
+  const audit::Window window = audit::window_of(in.window);
+  const auto limit = std::min<std::size_t>(in.limit.value_or(api::kPageMax), api::kPageMax);
+  TRY(const StaffFilter filter, read_staff_filter(services, in));
   TRY(const Height recorded, services.access.record_question(call.member, kLookAtLog, "staff"));
   const auto is_selected = [&](const StaffEntry& entry) {
     return filter(entry) &&
            (filter.about.empty() || may_read_subject(services, call.member, entry));
   };
   TRY(const StaffLog::Page page,
-      services.access.staff_log().read(after, window.from, window.to, limit, is_selected));
+      services.access.staff_log().read(in.after, window.from, window.to, limit, is_selected));
   // A search for a person counts also if it finds nothing.
   if (fhir::has_resident_form(filter.person))
     TRY(api::log_looks(services, call.member, kLookAtLog, {filter.person}));
-  TRY(json entries, audit::show_staff_entries(services, call.member, page));
-  json out = {{"entries", std::move(entries)},
-              {"next", page.next == 0 ? json(nullptr) : json(page.next)},
-              {"access_height", recorded.value}};
-  audit::add_window(out, window);
-  out["left_out"] = json::array();
-  TRY(audit::add_lost_entries(services, window, out["left_out"]));
-  audit::add_unlogged_questions(services.chain, window, out["left_out"]);
-  return out.dump();
+  v1::AuditStaffLog::Out out{.period = audit::period_of(window), .access_height = recorded};
+  TRY(out.entries, audit::show_staff_entries(services, call.member, page));
+  if (page.next != 0) out.next = page.next;
+  TRY(audit::add_lost_entries(services, window, out.left_out));
+  audit::add_unlogged_questions(services.chain, window, out.left_out);
+  return out;
 }
 
 }  // namespace
 
 Result<void> audit::add_lost_entries(const Services& services, const audit::Window& window,
-                                     json& left_out) {
+                                     std::vector<v1::LeftOutRow>& left_out) {
   TRY(const auto gaps, services.access.staff_log().gaps(window.from, window.to));
   for (const StaffLog::Gap& gap : gaps) {
-    left_out.push_back({{"what", "staff_entries_lost"},
-                        {"institution", services.self.hex()},
-                        {"institution_name", institution_name(services.state(), services.self)},
-                        {"from_ms", gap.from.value},
-                        {"to_ms", gap.to.value}});
+    left_out.push_back({.what = "staff_entries_lost",
+                        .institution = services.self,
+                        .institution_name = institution_name(services.state(), services.self),
+                        .from_ms = gap.from,
+                        .to_ms = gap.to});
   }
   return ok();
 }
@@ -206,79 +152,59 @@ bool audit::may_read_question(const Services& services, const contracts::MemberS
   return !member || !kReviewers.allow(*member);
 }
 
-Result<json> audit::show_staff_entries(const Services& services,
-                                       const contracts::MemberState& reader,
-                                       const StaffLog::Page& page) {
+Result<std::vector<v1::ShownStaffEntry>> audit::show_staff_entries(
+    const Services& services, const contracts::MemberState& reader, const StaffLog::Page& page) {
   std::set<std::string> persons;
   for (const StaffEntry& entry : page.entries) {
     if (entry.action != StaffLog::kLost && may_read_subject(services, reader, entry))
       persons.insert(number_asked_about(entry.about));
   }
   TRY(api::log_looks(services, reader, kLookAtLog, persons));
-  json entries = json::array();
+  std::vector<v1::ShownStaffEntry> entries;
   for (const StaffEntry& entry : page.entries) {
-    json one = {
-        {"time_ms", entry.at.value},
-        {"member", entry.member.hex()},
-        {"action", entry.action},
-        {"about", may_read_subject(services, reader, entry) ? entry.about : "(for auditors)"},
-        {"evidence", may_read_evidence(reader, entry) ? entry.evidence : "(for auditors)"}};
-    TRY(const auto name, services.store.get(kMemberNames, entry.member));
-    if (name) one["member_name"] = *name;
-    if (!entry.commitment.is_zero()) one["commitment"] = entry.commitment.hex();
+    v1::ShownStaffEntry one{
+        .time_ms = entry.at,
+        .member = entry.member,
+        .action = entry.action,
+        .about = may_read_subject(services, reader, entry) ? entry.about : "(for auditors)",
+        .evidence = may_read_evidence(reader, entry) ? entry.evidence : "(for auditors)"};
+    TRY(one.member_name, services.store.get(kMemberNames, entry.member));
+    if (!entry.commitment.is_zero()) one.commitment = entry.commitment;
     entries.push_back(std::move(one));
   }
   return entries;
 }
 
 Result<void> add_own_staff(const Services& services, const IsAsked& is_asked,
-                           const audit::Window& window, json& answer,
-                           const BillCorrections& corrections) {
-  TRY(add_staff(services, is_asked, window, answer, corrections));
-  return audit::add_lost_entries(services, window, answer["left_out"]);
-}
-
-ApiHandler with_staff(ApiHandler ask) {
-  return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {
-    TRY(std::string text, ask(call));
-    json answer = json::parse(text);
-    const audit::Window window{time_or(answer["from_ms"], {}),
-                               time_or(answer["to_ms"], {UINT64_MAX})};
-    // A list about a person has its staff already, because only it knows the person's bills.
-    if (is_authority(call.services) && answer.contains("record")) {
-      TRY(const RecordId record, RecordId::from_hex_text(answer["record"].get<std::string>()));
-      const auto is_asked = [&](const auto& claim) { return claim.payload.record == record; };
-      TRY(add_own_staff(call.services, is_asked, window, answer));
+                           const audit::Window& window, std::vector<v1::ShownAccess>& accesses,
+                           v1::AccessGaps& gaps, const BillCorrections& corrections) {
+  // A long list goes on in another answer, which has the later entries.
+  const TimeMs end = gaps.more_from_ms.value_or(window.to);
+  std::uint64_t next = 0;
+  do {
+    TRY(const StaffLog::Page page,
+        services.access.staff_log().read(next, window.from, end, api::kPageMax));
+    for (const StaffEntry& entry : page.entries) {
+      if (auto row = reader_of_claim(services, entry, is_asked, corrections))
+        accesses.push_back(*std::move(row));
     }
-    name_own_readers(call.services, answer["accesses"]);
-    name_homes(call.node, answer["accesses"]);
-    return answer.dump();
-  };
+    next = page.next;
+  } while (next != 0);
+  std::ranges::stable_sort(accesses, {}, &v1::ShownAccess::time_ms);
+  return audit::add_lost_entries(services, window, gaps.left_out);
 }
 
-std::vector<ApiRoute> staff_log_routes() {
-  return {
-      {.method = "GET",
-       .path = "/v1/audit/staff",
-       /// `action` is the command. `evidence` is `REFUSED` with a code for a refused request.
-       /// `left_out` has periods whose entries were lost. The parameters `action` and `about`
-       /// select by the beginning.
-       .summary = "The staff log of this institution.",
-       .roles = kAuditRoles,
-       .retry = Retry::runs_again,
-       .parameters = api::window_fields() + Fields{{"limit", Field::count},
-                                                   {"after", Field::number},
-                                                   {"employee"},
-                                                   {"action"},
-                                                   {"about"},
-                                                   {"refused", Field::flag}},
-       .records_access = true,
-       .in_upgrade_mode = true,
-       .answer =
-           "...Period entries:[StaffEntry={time_ms:int member member_name? action about evidence "
-           "commitment?}] next:int|null access_height:int left_out:[LeftOut]",
-       .handler = list_entries},
-  };
+void add_known_names(const ApiCall& call, std::vector<v1::ShownAccess>& accesses) {
+  for (v1::ShownAccess& row : accesses) {
+    const std::optional<MemberId>& member = row.asked_by ? row.asked_by : row.member;
+    if (member && row.reader == call.services.self)
+      row.member_name = or_throw(call.services.store.get(kMemberNames, *member));
+    if (!row.home || !call.node.region_name) continue;
+    if (std::string name = call.node.region_name(*row.home); !name.empty())
+      row.home_name = std::move(name);
+  }
 }
+
+std::vector<ApiRoute> staff_log_routes() { return {v1::route<v1::AuditStaffLog>(list_entries)}; }
 
 }  // namespace baolian::node

@@ -60,7 +60,7 @@ Result<v1::ErasureList> list_with_gaps(const Services& services, const TasksOfPe
                               : "The bureau finds the records of other institutions"));
   }
   out.left_out.push_back(sees_all ? ErasureGap::bills_without_claim : ErasureGap::other_custodians);
-  auto lost_keys = api::json::array();
+  std::vector<v1::LeftOutRow> lost_keys;
   if (services.pseudonyms.can_derive(kCare)) add_lost_keys(services, lost_keys);
   if (!lost_keys.empty()) out.left_out.push_back(ErasureGap::lost_keys);
   TRY(const TimeMs restored_at, last_restore(services.store));

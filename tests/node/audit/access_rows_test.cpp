@@ -1,8 +1,6 @@
 /// One row for each access, whatever number of entries a request has in the logs.
 #include "node/audit/access_rows.h"
 
-#include <nlohmann/json.hpp>
-
 #include "contracts/events.h"
 #include "contracts/membership/governance_state.h"
 #include "contracts/operations.h"
@@ -137,9 +135,9 @@ TEST_CASE("access rows: a request is one row with what came of it", "[audit]") {
   CHECK(asked.mode == contracts::ReadMode::automatic);
   CHECK(all.rows[1].outcome == AccessOutcome::read);
   CHECK(all.rows[2].outcome == AccessOutcome::denied);
-  const auto json = access_json(chain->state(), all.rows[2]);
-  CHECK(json["code"] == "consent_revoked");
-  CHECK(json["read_by"] == "program");
+  const v1::ShownAccess shown = access_answer(chain->state(), all.rows[2]);
+  CHECK(shown.code == "consent_revoked");
+  CHECK(shown.read_by == "program");
 }
 
 TEST_CASE("access rows: any step in the period brings the whole row", "[audit]") {
@@ -196,10 +194,10 @@ TEST_CASE("access rows: a program that reads for a person is not the reader", "[
   const AccessList all = rows(*chain, 0, 100);
   REQUIRE(all.rows.size() == 3);
   CHECK(all.rows[0].asked_by == question.originator.member);
-  CHECK(access_json(chain->state(), all.rows[0])["asked_by"] == question.originator.member.hex());
+  CHECK(access_answer(chain->state(), all.rows[0]).asked_by == question.originator.member);
   CHECK(all.rows[1].asked_by.is_zero());
   CHECK(all.rows[2].asked_by.is_zero());
-  CHECK_FALSE(access_json(chain->state(), all.rows[2]).contains("asked_by"));
+  CHECK_FALSE(access_answer(chain->state(), all.rows[2]).asked_by.has_value());
 }
 
 TEST_CASE("access rows: an operation in two logs is one row", "[audit]") {

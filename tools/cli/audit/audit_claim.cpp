@@ -61,9 +61,10 @@ Result<void> open_own_escrows(const Context& context, json& answer, json& files)
     TRY(const Bytes bytes, from_hex(text_at(decision, "content")));
     TRY(const auto content, decode<contracts::ClaimsDecide>(bytes));
     TRY(const PolicyId policy, PolicyId::from_hex_text(text_at(answer, "policy")));
-    TRY(json opened, node::opened_escrow_json(policy, content, *kept));
+    TRY(node::v1::OpenedEscrow escrow, node::opened_escrow(policy, content, *kept));
+    escrow.opening = node::decision_opening(*kept);
+    json opened = node::api::answer_json(escrow);
     opened["number"] = decision["number"];
-    opened["opening"] = node::opening_json(*kept);
     files[std::to_string(content.number)] =
         crypto::base64_encode(node::encode_decision_file(kept->file));
     decision = std::move(opened);

@@ -198,7 +198,7 @@ Result<v1::AttestedByEmployee::Out> list_attested(const ApiCall& call,
                                                   const v1::EmployeeInput& in) {
   constexpr std::uint64_t kHeights = 32;
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.body));
+  const audit::Window window = audit::window_of(in);
   TRY(const v1::Employee who, audit::find_employee(services, in.employee, in.institution));
   if (!who.member) return fail(Errc::not_found, "no member has this name or id");
   if (who.institution != services.self) {

@@ -20,8 +20,6 @@
 namespace baolian::node {
 namespace {
 
-using audit::json;
-
 class EmployeeSearch {
  public:
   EmployeeSearch(const Services& services, const KeptLogs& kept, const audit::Window& window,
@@ -39,7 +37,7 @@ class EmployeeSearch {
   void run(TimeMs after) {
     using access_log::kDayMs;
     const Stopwatch watch;
-    for (const auto& log : logs_) out_.lists.push_back(audit::log_json(services_.chain, log));
+    for (const auto& log : logs_) out_.lists.push_back(audit::list_answer(services_.chain, log));
     const TimeMs last =
         window_.to + std::min<std::uint64_t>(UINT64_MAX - window_.to.value,
                                              (contracts::kReportDaysMax + 2) * kDayMs);
@@ -70,8 +68,9 @@ class EmployeeSearch {
     return last;
   }
 
-  void add_named(json& rows, json row) const {
-    if (who_.member_name) row["member_name"] = *who_.member_name;
+  template <typename Row>
+  void add_named(std::vector<Row>& rows, Row row) const {
+    if (who_.member_name) row.member_name = who_.member_name;
     rows.push_back(std::move(row));
   }
 
@@ -94,10 +93,10 @@ class EmployeeSearch {
       if (was_listed(row)) continue;
       if (row.originator.institution != who_.institution) continue;
       if ((row.asked_by.is_zero() ? row.originator.member : row.asked_by) == *who_.member) {
-        add_named(out_.accesses, access_json(services_.state(), row));
+        add_named(out_.accesses, access_answer(services_.state(), row));
       } else if (row.originator.member == *who_.member) {
         // The question is about the program, but the row shows the person for whom it read.
-        out_.accesses.push_back(access_json(services_.state(), row));
+        out_.accesses.push_back(access_answer(services_.state(), row));
       } else if (row.for_unnamed || row.originator.member.is_zero()) {
         ++out_.page.unattributed;
       }
@@ -137,11 +136,11 @@ class EmployeeSearch {
     const Readers& readers = readers_of(found.place.system, hour);
     const auto known = readers.find({row.reader, found.time.value / access_log::kMinuteMs});
     if (known == readers.end() ? !is_own_code(row.reader) : !known->second) return;
-    json one = reported_row_json(services_, found);
-    if (one["member"] != api::answer_json(who_.member)) {
-      one["member"] = api::answer_json(who_.member);
-      one["roles"] = json::array();
-      one.erase("member_name");
+    v1::ShownReportedRow one = reported_row(services_, found);
+    if (one.member != who_.member) {
+      one.member = who_.member;
+      one.roles.clear();
+      one.member_name.reset();
     }
     add_named(out_.reported, std::move(one));
     reported_.push_back(found);
@@ -150,7 +149,7 @@ class EmployeeSearch {
   void mark_corrected() {
     const MisreportedRows wrong = find_misreported(services_, reported_, window_.from, window_.to);
     for (std::size_t i = 0; i < reported_.size(); ++i) {
-      if (const char* how = wrong.correction_of(reported_[i])) out_.reported[i]["corrected"] = how;
+      if (const char* how = wrong.correction_of(reported_[i])) out_.reported[i].corrected = how;
     }
     for (const InstitutionId& id : wrong.silent)
       out_.page.left_out.push_back(audit::left_out_row(services_, "no_answer", id));
@@ -186,15 +185,16 @@ class EmployeeSearch {
 Result<v1::EmployeeAccesses::Out> list_employee_accesses(const KeptLogs& kept, const ApiCall& call,
                                                          const v1::EmployeeInput& in) {
   const Services& services = call.services;
-  TRY(const audit::Window window, audit::read_window(call.body));
+  const audit::Window window = audit::window_of(in);
   TRY(const v1::Employee who, audit::find_employee(services, in.employee, in.institution));
   v1::EmployeeAccesses::Out out;
   TRY(out.page, audit::begin_page(call, "audit employee", who, window));
   for (const auto& source : contracts::stored_access_sources(services.state())) {
-    if (source.institution == who.institution) out.systems.push_back(system_json(services, source));
+    if (source.institution == who.institution)
+      out.systems.push_back(shown_system(services, source));
   }
   EmployeeSearch(services, kept, window, out).run(TimeMs{in.after});
-  json& left_out = out.page.left_out;
+  auto& left_out = out.page.left_out;
   audit::add_unrecorded_denials(services.chain, window, left_out);
   const auto employer = contracts::find_institution(services.state(), who.institution);
   if (!out.systems.empty() || (employer && employer->is(ledger::InstitutionKind::hospital)))

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "node/runtime/api/typed_route.h"
+#include "node/audit/api/access_answers.h"
 
 namespace baolian::node::v1 {
 
@@ -36,25 +36,13 @@ struct Employee {
   };
 };
 
-struct EmployeePage {
-  Employee employee{};
-  TimeMs from_ms{};
-  std::optional<std::uint64_t> to_ms{};
-  nlohmann::json left_out = nlohmann::json::array();
-  std::uint64_t unattributed = 0;
-  Height access_height{};
-  std::optional<std::uint64_t> next{};
-
-  FIELDS(EmployeePage){
-      FIELD(employee, "whom the answer is about"),
-      FIELD(from_ms, "as asked"),
-      FIELD(to_ms, "as asked"),
-      SHAPED_FIELD(left_out, "[LeftOut]", "what the answer lacks; the same on each page"),
-      FIELD(unattributed, "the employer's rows of this page whose employee is not known"),
-      FIELD(access_height, "block that records the question; 0: the staff log does"),
-      FIELD(next, "continue with this `after`, also if the page is empty"),
-  };
-};
+RECORD(EmployeePage,
+    (Employee, employee, "whom the answer is about"),
+    (Inline<AuditPeriod>, period, ""),
+    (std::vector<LeftOut>, left_out, "what the answer lacks; the same on each page"),
+    (std::uint64_t, unattributed, "the employer's rows of this page whose employee is not known"),
+    (Height, access_height, "block that records the question; 0: the staff log does"),
+    (std::optional<std::uint64_t>, next, "continue with this `after`, also if the page is empty"));
 
 struct EmployeeAccesses {
   static constexpr Route kRoute{
@@ -68,23 +56,13 @@ struct EmployeeAccesses {
       .in_upgrade_mode = true,
   };
   using In = EmployeeInput;
-  struct Out {
-    EmployeePage page{};
-    nlohmann::json accesses = nlohmann::json::array();
-    nlohmann::json reported = nlohmann::json::array();
-    nlohmann::json systems = nlohmann::json::array();
-    nlohmann::json entries = nlohmann::json::array();
-    nlohmann::json lists = nlohmann::json::array();
-
-    FIELDS(Out){
-        INLINE_FIELDS(page),
-        SHAPED_FIELD(accesses, "[Access]", "also refused ones, and a program's for the employee"),
-        SHAPED_FIELD(reported, "[ReportedRow]", "in the employer's own systems"),
-        SHAPED_FIELD(systems, "[ReportingSystem]", "of the employer"),
-        SHAPED_FIELD(entries, "[StaffEntry]", "of the staff log; only of own staff"),
-        SHAPED_FIELD(lists, "[ChainList]", "the employer's complete lists, for evidence"),
-    };
-  };
+  RECORD(Out,
+      (Inline<EmployeePage>, page, ""),
+      (std::vector<NamedAccess>, accesses, "also refused ones, and a program's for the employee"),
+      (std::vector<ReportedRow>, reported, "in the employer's own systems"),
+      (std::vector<ReportingSystem>, systems, "of the employer"),
+      (std::vector<NamedStaffEntry>, entries, "of the staff log; only of own staff"),
+      (std::vector<ChainList>, lists, "the employer's complete lists, for evidence"));
 };
 
 enum class Involvement : std::uint8_t { form = 1, code = 2, list = 3, signature = 4, named = 5 };
@@ -162,15 +140,9 @@ struct WhoActed {
   };
   RECORD(In,
       (std::string, id, "of the consent or claim, or its first 8 digits", .place = Place::path));
-  struct Out {
-    std::vector<ActForPerson> acts{};
-    nlohmann::json left_out = nlohmann::json::array();
-
-    FIELDS(Out){
-        FIELD(acts, kAnyLength, "in the order of time"),
-        SHAPED_FIELD(left_out, "[LeftOut]", "what the answer lacks"),
-    };
-  };
+  RECORD(Out,
+      (std::vector<ActForPerson>, acts, "in the order of time"),
+      (std::vector<LeftOut>, left_out, "what the answer lacks"));
 };
 
 }  // namespace baolian::node::v1

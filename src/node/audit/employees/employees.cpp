@@ -93,7 +93,8 @@ Result<v1::Employee> find_employee(const Services& services, const std::string& 
               "the code of a reported reader, name the institution too");
 }
 
-void add_older_blocks(const ledger::Chain& chain, TimeMs from, json& left_out) {
+void add_older_blocks(const ledger::Chain& chain, TimeMs from,
+                      std::vector<v1::LeftOutRow>& left_out) {
   const Height first = std::max(chain.first_block(), chain.base().next());
   if (first.value <= 1) return;
   const auto last_lacking = chain.header(Height{first.value - 1});
@@ -106,8 +107,7 @@ Result<v1::EmployeePage> begin_page(const ApiCall& call, const char* question,
   const Services& services = call.services;
   v1::EmployeePage out;
   TRY(out.access_height, services.access.record_question(call.member, question, employee.code));
-  out.from_ms = window.from;
-  if (window.to.value != UINT64_MAX) out.to_ms = window.to.value;
+  out.period = period_of(window);
   add_older_blocks(services.chain, window.from, out.left_out);
   if (employee.institution == services.self) TRY(add_lost_entries(services, window, out.left_out));
   out.employee = std::move(employee);

@@ -23,7 +23,8 @@ Result<v1::Employee> find_employee(const Services& services, const std::string& 
 Result<v1::EmployeePage> begin_page(const ApiCall& call, const char* question,
                                     v1::Employee employee, const Window& window);
 /// Says in `left_out` if this node lacks blocks from that time on.
-void add_older_blocks(const ledger::Chain& chain, TimeMs from, json& left_out);
+void add_older_blocks(const ledger::Chain& chain, TimeMs from,
+                      std::vector<v1::LeftOutRow>& left_out);
 
 // staff_log_routes.cpp
 /// A reason can be medical, or name a suspect, so a clerk reads only the own ones.
@@ -32,9 +33,11 @@ bool may_read_reason(const contracts::MemberState& reader, const MemberId& autho
 bool may_read_question(const Services& services, const contracts::MemberState& reader,
                        const MemberId& author);
 /// Logs the look for each person whom the entries name.
-Result<json> show_staff_entries(const Services& services, const contracts::MemberState& reader,
-                                const StaffLog::Page& page);
+Result<std::vector<v1::ShownStaffEntry>> show_staff_entries(const Services& services,
+                                                            const contracts::MemberState& reader,
+                                                            const StaffLog::Page& page);
 /// Says in `left_out` when entries of this period were lost.
-Result<void> add_lost_entries(const Services& services, const Window& window, json& left_out);
+Result<void> add_lost_entries(const Services& services, const Window& window,
+                              std::vector<v1::LeftOutRow>& left_out);
 
 }  // namespace baolian::node::audit

@@ -7,15 +7,12 @@
 
 #include "contracts/operations.h"
 #include "ledger/evidence/evidence_texts.h"
-#include "ledger/json.h"
 #include "node/audit/ask.h"
 #include "node/audit/person/answer_file.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {
-
-using audit::json;
 
 /// The words for a code of the answer. A new code stays as it is, so that no gap is dropped.
 AnswerLine answer_words(const std::string& code) {
@@ -82,19 +79,25 @@ AnswerLine answer_words(const std::string& code) {
 
 class AnswerStatementWriter {
  public:
-  AnswerStatementWriter(const Services& services, const json& answer, bool only_denials)
-      : services_(services), answer_(answer), only_denials_(only_denials) {}
+  AnswerStatementWriter(const Services& services, const AnswerToSign& rows)
+      : services_(services),
+        answer_(rows.answer),
+        accesses_(rows.accesses),
+        keys_(rows.keys),
+        only_denials_(rows.only_denials) {}
 
-  Result<AnswerStatement> write() {
-    for (const json& list : answer_.at("lists")) TRY(add_list(list));
-    for (const json& place : rows_of("other_refusals")) add_operation(place);
-    for (const json& row : rows_of("accesses")) {
-      if (only_denials_ && row.at("outcome") != "denied") continue;
-      if (row.contains("corrected")) {
-        add_row(row, "reader_name", "member", "corrected",
-                " · " + text(row, "record").substr(0, 12));
+  AnswerStatement write() {
+    for (const v1::ShownChainList& list : answer_.coverage.lists) add_list(list);
+    if (answer_.other_refusals) {
+      for (const auto& [height, leaf] : *answer_.other_refusals) add_operation(height.value, leaf);
+    }
+    for (const v1::ShownAccess& row : accesses_) {
+      if (only_denials_ && row.outcome != "denied") continue;
+      if (row.corrected) {
+        add_row(row.time_ms, row.reader_name, row.member, *row.corrected,
+                " · " + row.record.hex().substr(0, 12));
       }
-      if (row.at("height").is_null()) add_row(row, "reader_name", "member", "outcome");
+      if (!row.height) add_row(row.time_ms, row.reader_name, row.member, row.outcome);
     }
     if (!only_denials_) add_stated_rows();
     for (const auto& row : rows_) out_.rows.push_back(row.second);
@@ -104,24 +107,12 @@ class AnswerStatementWriter {
   }
 
  private:
-  json rows_of(const char* name) const { return answer_.value(name, json::array()); }
-  static std::string text(const json& row, const char* name) {
-    const json value = row.value(name, json());
-    return value.is_string() ? value.get<std::string>() : "";
-  }
-  static std::uint64_t number(const json& row, const char* name) {
-    const json value = row.value(name, json());
-    return value.is_number() ? value.get<std::uint64_t>() : 0;
-  }
-  std::string time(const json& row, const char* name) const {
-    const TimeMs at{number(row, name)};
+  std::string time(TimeMs at) const {
     return ledger::chain_time(at == TimeMs{} ? services_.genesis.created : at,
                               services_.genesis.utc_offset_minutes);
   }
 
-  void add_operation(const json& place) {
-    const std::uint64_t height = number(place, "height");
-    const std::uint64_t leaf = number(place, "leaf");
+  void add_operation(std::uint64_t height, std::uint64_t leaf) {
     if (!operations_.emplace(height, leaf).second) return;
     const auto leaves = services_.chain.shared_leaves(Height{height});
     if (!leaves || leaf >= leaves->size()) {
@@ -134,57 +125,61 @@ class AnswerStatementWriter {
                           part_name(ledger::OperationQuestion{one.tx_hash, one.op_index})});
   }
 
-  Result<void> add_list(const json& list) {
+  void add_list(const v1::ShownChainList& list) {
     using ledger::LogKind;
-    const auto kind = enum_from_name<LogKind>(text(list, "kind"));
-    if (!kind || (only_denials_ && kind != LogKind::denials_of_subject)) return ok();
-    TRY(const Hash id, Hash::from_hex_text(text(list, "id")));
-    if (!lists_.emplace(*kind, id).second) return ok();
+    const auto kind = enum_from_name<LogKind>(list.kind);
+    if (!kind || (only_denials_ && kind != LogKind::denials_of_subject)) return;
+    const Hash& id = list.id;
+    if (!lists_.emplace(*kind, id).second) return;
     if (kind == LogKind::denials_of_subject) ++out_.visits;
+    const v1::AuditPeriod& period = answer_.coverage.period;
     // A consent that ended in the period was given before it.
-    const TimeMs from{kind == LogKind::consents_of_subject ? 0 : number(answer_, "from_ms")};
-    const TimeMs to{number(answer_, "to_ms")};
+    const TimeMs from = kind == LogKind::consents_of_subject ? TimeMs{} : period.from_ms;
+    const TimeMs to = period.to_ms.value_or(TimeMs{});
     out_.parts.push_back({fmt::format("kind={}&id={}&from_ms={}&to_ms={}", enum_name(*kind),
                                       id.hex(), from.value, to.value),
                           part_name(ledger::LogWindowQuestion{{*kind, id}, from, to})});
-    return ok();
   }
 
-  void add_row(const json& row, const char* where, const char* who, const char* what,
+  /// `who`: an optional id.
+  void add_row(TimeMs at, const std::string& where, const auto& who, const std::string& what,
                const std::string& detail = {}) {
-    const std::string start = fmt::format("{} · {} {} · ", time(row, "time_ms"), text(row, where),
-                                          text(row, who).substr(0, 12));
-    const AnswerLine words = answer_words(text(row, what));
-    rows_.emplace(number(row, "time_ms"),
-                  AnswerLine{start + words.en + detail, start + words.zh + detail});
+    const std::string start =
+        fmt::format("{} · {} {} · ", time(at), where, who ? who->hex().substr(0, 12) : "");
+    const AnswerLine words = answer_words(what);
+    rows_.emplace(at, AnswerLine{start + words.en + detail, start + words.zh + detail});
   }
 
   void add_stated_rows() {
-    for (const json& row : rows_of("reported")) {
-      add_operation(row);
-      add_row(row, "reader_name", "code", "kind",
-              fmt::format(" × {} · {} · {}", number(row, "count"), text(row, "system"),
-                          text(row, "pseudonym")));
-      if (row.contains("corrected"))
-        add_row(row, "reader_name", "code", "corrected", " · " + text(row, "pseudonym"));
+    const v1::ReportedAccesses reported = answer_.reported.value_or(v1::ReportedAccesses{});
+    for (const v1::ShownReportedRow& row : reported.reported) {
+      add_operation(row.height.value, row.leaf);
+      add_row(row.time_ms, row.reader_name, row.code, std::string(enum_name(row.kind)),
+              fmt::format(" × {} · {} · {}", row.count, row.system, row.pseudonym.hex()));
+      if (row.corrected)
+        add_row(row.time_ms, row.reader_name, row.code, *row.corrected,
+                " · " + row.pseudonym.hex());
     }
-    for (const json& row : rows_of("questions"))
-      add_row(row, "institution_name", "member", "topic");
-    for (const json& row : rows_of("keys")) add_row(row, "institution_name", "member", "change");
-    if (const std::uint64_t count = number(answer_, "reported_listed"); count > 0) {
+    if (answer_.inquiry) {
+      for (const v1::ShownQuestion& row : answer_.inquiry->questions)
+        add_row(row.time_ms, row.institution_name, row.member, row.topic);
+    }
+    for (const v1::ShownKeyChange& row : keys_)
+      add_row(row.time_ms, row.institution_name, row.member, row.change);
+    if (const std::uint64_t count = reported.reported_listed; count > 0) {
       out_.gaps.push_back({fmt::format("hits of searches in hospitals' systems: {}", count),
                            fmt::format("院内系统检索命中 {} 次", count)});
     }
-    if (const std::uint64_t count = number(answer_, "hospitals_without_log"); count > 0) {
+    if (const std::uint64_t count = reported.hospitals_without_log; count > 0) {
       out_.gaps.push_back(
           {fmt::format("the own systems of hospitals without an access log: {}", count),
            fmt::format("{} 家医院未上报调阅日志，其院内系统的调阅", count)});
     }
-    for (const json& one : rows_of("systems")) {
-      const std::string name = text(one, "institution_name") + " " + text(one, "system");
-      const std::string from = time(one, "complete_from_ms");
-      const std::string to = time(one, "complete_until_ms");
-      const std::uint64_t lines = number(one, "missing") + number(one, "unassigned");
+    for (const v1::ShownSystem& one : reported.systems) {
+      const std::string name = one.institution_name + " " + one.system;
+      const std::string from = time(one.complete_from_ms);
+      const std::string to = time(one.complete_until_ms);
+      const std::uint64_t lines = one.missing + one.unassigned;
       out_.gaps.push_back({fmt::format("{}: its log before {} and after {}", name, from, to),
                            fmt::format("{}：{} 之前及 {} 之后的日志", name, from, to)});
       if (lines == 0) continue;
@@ -194,13 +189,14 @@ class AnswerStatementWriter {
   }
 
   void add_summary() {
-    const AnswerLine what = answer_words(only_denials_ ? "denials" : text(answer_, "question"));
-    const bool has_start = number(answer_, "from_ms") > 0;
-    const std::string from = time(answer_, "from_ms");
-    const std::string to = time(answer_, "to_ms");
-    const std::uint64_t asked = number(answer_.at("institutions"), "asked");
-    const std::uint64_t answered = number(answer_.at("institutions"), "answered");
-    const std::uint64_t bills = number(answer_, "bills_without_claim");
+    const AnswerLine what = answer_words(only_denials_ ? "denials" : answer_.question);
+    const v1::AuditPeriod& period = answer_.coverage.period;
+    const bool has_start = period.from_ms.value > 0;
+    const std::string from = time(period.from_ms);
+    const std::string to = time(period.to_ms.value_or(TimeMs{}));
+    const auto [asked, answered] =
+        answer_.inquiry ? answer_.inquiry->institutions : v1::InquiryCounts{};
+    const std::uint64_t bills = answer_.bills_without_claim.value_or(0);
     out_.summary = {
         {fmt::format("{}, from {} until {}.", what.en, has_start ? from : "the beginning", to),
          fmt::format("{}，自{}至 {}。", what.zh, has_start ? " " + from + " " : "最初", to)},
@@ -211,45 +207,36 @@ class AnswerStatementWriter {
   }
 
   void add_left_out() {
-    for (const json& one : rows_of("left_out")) {
-      const AnswerLine words = answer_words(text(one, "what"));
-      const std::string name = text(one, "institution_name");
+    const v1::AccessGaps& gaps = answer_.coverage.gaps;
+    for (const v1::LeftOutRow& one : gaps.left_out) {
+      const AnswerLine words = answer_words(one.what);
+      const std::string name = one.institution_name.value_or("");
       out_.gaps.push_back(
           name.empty() ? words : AnswerLine{name + ": " + words.en, name + "：" + words.zh});
     }
     if (!only_denials_) out_.gaps.push_back(answer_words("other_requests"));
-    for (const char* name :
-         {"missing", "unreadable", "consents_left_out", "more_from_ms", "reported_more_from_ms"}) {
-      if (number(answer_, name) > 0) out_.gaps.push_back(answer_words(name));
-    }
+    const auto add_gap = [&](const char* code, std::uint64_t number) {
+      if (number > 0) out_.gaps.push_back(answer_words(code));
+    };
+    add_gap("missing", gaps.missing);
+    add_gap("unreadable", gaps.unreadable);
+    add_gap("consents_left_out", answer_.consents_left_out.value_or(0));
+    add_gap("more_from_ms", gaps.more_from_ms.value_or(TimeMs{}).value);
+    if (answer_.reported)
+      add_gap("reported_more_from_ms",
+              answer_.reported->reported_more_from_ms.value_or(TimeMs{}).value);
   }
 
   const Services& services_;
-  const json& answer_;
+  const v1::PersonAnswer& answer_;
+  std::span<const v1::ShownAccess> accesses_;
+  std::span<const v1::ShownKeyChange> keys_;
   bool only_denials_;
   AnswerStatement out_;
   std::set<std::pair<std::uint64_t, std::uint64_t>> operations_;
   std::set<std::pair<ledger::LogKind, Hash>> lists_;
-  std::multimap<std::uint64_t, AnswerLine> rows_;
+  std::multimap<TimeMs, AnswerLine> rows_;
 };
-
-Result<void> sign_answer(const ApiCall& call, json& answer, bool only_denials) {
-  const Services& services = call.services;
-  AnswerFile file;
-  file.format = kAnswerFormat;
-  TRY(file.statement, AnswerStatementWriter(services, answer, only_denials).write());
-  TRY(const std::string number, api::known_person(services, call.body));
-  TRY(const auto request, api::id_member<RequestId>(answer["recorded"], "request_id"));
-  const Salt salt = services.keys.salt_of("signed answer", request);
-  file.statement.person = crypto::commit(crypto::domain::kSubject, salt, as_bytes(number));
-  const Hash id = answer_id(file.statement);
-  file.signature = services.gateway_key().sign(answer_signed_bytes(id));
-  if (call.body.value("statement", false)) file.person = ledger::PersonNumber{number, salt};
-  json& out = answer[only_denials ? "signed_denials" : "signed"];
-  out = ledger::to_json_form(file);
-  out["id"] = id.hex();
-  return ok();
-}
 
 }  // namespace
 
@@ -275,15 +262,25 @@ Result<OperationOutcome> record_signed_answer(const ApiCall& call, const Hash& i
   return written.outcome;
 }
 
-ApiHandler with_signed_answer(ApiHandler ask) {
-  return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {
-    TRY(std::string text, ask(call));
-    if (!is_authority(call.services)) return text;
-    json answer = json::parse(text);
-    TRY(sign_answer(call, answer, /*only_denials=*/false));
-    if (answer.contains("accesses")) TRY(sign_answer(call, answer, /*only_denials=*/true));
-    return answer.dump();
-  };
+Result<v1::SignedAnswer> sign_answer(const Services& services, const v1::PersonQuestionInput& in,
+                                     const AnswerToSign& rows) {
+  AnswerStatement statement = AnswerStatementWriter(services, rows).write();
+  TRY(const std::string number, v1::known_number_of(services, in.person));
+  const Salt salt = services.keys.salt_of("signed answer", rows.answer.recorded.request_id);
+  statement.person = crypto::commit(crypto::domain::kSubject, salt, as_bytes(number));
+  const Hash id = answer_id(statement);
+  v1::SignedAnswer out{.id = id,
+                       .format = std::string(kAnswerFormat),
+                       .statement = {.version = decltype(statement.version)::kValue,
+                                     .person = statement.person,
+                                     .visits = statement.visits,
+                                     .parts = std::move(statement.parts),
+                                     .summary = std::move(statement.summary),
+                                     .rows = std::move(statement.rows),
+                                     .gaps = std::move(statement.gaps)},
+                       .signature = services.gateway_key().sign(answer_signed_bytes(id))};
+  if (in.statement) out.person = ledger::PersonNumber{number, salt};
+  return out;
 }
 
 }  // namespace baolian::node

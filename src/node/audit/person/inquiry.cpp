@@ -58,21 +58,19 @@ void doubt_contradictions(const Services& services, const std::string& number, S
   }
 }
 
-audit::json asked_question_json(const Services& services, const InstitutionId& at,
-                                const AskedQuestion& one) {
-  using audit::json;
-  const auto member = member_by_id(services.state(), at, one.member);
-  json out = {{"time_ms", one.at.value},
-              {"institution", at.hex()},
-              {"institution_name", institution_name(services.state(), at)},
-              {"member", one.member.hex()},
-              {"roles", member ? api::enum_list(member->member.roles) : json::array()},
-              {"topic", std::string(enum_name(one.topic))},
-              {"height", one.height == Height{} ? json() : json(one.height.value)},
-              {"leaf", one.leaf}};
-  if (at != services.self) return out;
-  const auto name = or_throw(services.store.get(kMemberNames, one.member));
-  if (name) out["member_name"] = *name;
+v1::ShownQuestion asked_question_row(const Services& services, const InstitutionId& at,
+                                     const AskedQuestion& one) {
+  v1::ShownQuestion out{.time_ms = one.at,
+                        .institution = at,
+                        .institution_name = institution_name(services.state(), at),
+                        .member = one.member,
+                        .topic = std::string(enum_name(one.topic)),
+                        .leaf = one.leaf};
+  if (const auto member = member_by_id(services.state(), at, one.member)) {
+    for (const Role role : member->member.roles) out.roles.emplace_back(enum_name(role));
+  }
+  if (one.height != Height{}) out.height = one.height;
+  if (at == services.self) out.member_name = or_throw(services.store.get(kMemberNames, one.member));
   return out;
 }
 
@@ -136,10 +134,10 @@ bool Inquiry::knows_person() const {
   });
 }
 
-void Inquiry::add_to(audit::json& answer, const Services& services) const {
-  if (asked.empty()) return;
-  std::multimap<TimeMs, audit::json> questions;
-  audit::json& left_out = answer["left_out"];
+std::optional<v1::InquiryAnswer> Inquiry::answer(const Services& services,
+                                                 std::vector<v1::LeftOutRow>& left_out) const {
+  if (asked.empty()) return std::nullopt;
+  v1::InquiryAnswer out{.institutions = {.asked = asked.size(), .answered = answers.size()}};
   for (const InstitutionId& id : asked) {
     const auto lacks = [&](const char* what) {
       left_out.push_back(audit::left_out_row(services, what, id));
@@ -152,15 +150,15 @@ void Inquiry::add_to(audit::json& answer, const Services& services) const {
     const PersonAnswerReply& reply = found->second;
     for (auto [gap, end] = stated_gaps.equal_range(id); gap != end; ++gap) lacks(gap->second);
     if (reply.has_more) lacks("questions_cut");
-    if (!reply.bills.in_doubt.empty()) lacks("reversed_bills");
-    for (const RecordId& bill : reply.bills.in_doubt)
-      left_out.back()["records"].push_back(bill.hex());
+    if (!reply.bills.in_doubt.empty()) {
+      lacks("reversed_bills");
+      left_out.back().records = reply.bills.in_doubt;
+    }
     for (const AskedQuestion& one : reply.questions)
-      questions.emplace(one.at, asked_question_json(services, id, one));
+      out.questions.push_back(asked_question_row(services, id, one));
   }
-  answer["institutions"] = {{"asked", asked.size()}, {"answered", answers.size()}};
-  answer["questions"] = audit::json::array();
-  for (auto& one : questions) answer["questions"].push_back(std::move(one.second));
+  std::ranges::stable_sort(out.questions, {}, &v1::ShownQuestion::time_ms);
+  return out;
 }
 
 }  // namespace baolian::node

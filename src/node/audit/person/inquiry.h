@@ -20,8 +20,9 @@ struct Inquiry {
   bool states(std::vector<RecordId> StatedBills::*list, const RecordId& record) const;
   /// If so, the person must not be called unknown.
   bool knows_person() const;
-  /// Adds "questions" and "institutions", and appends to "left_out".
-  void add_to(audit::json& answer, const Services& services) const;
+  /// Appends to `left_out`; nullopt if no institution was asked.
+  std::optional<v1::InquiryAnswer> answer(const Services& services,
+                                          std::vector<v1::LeftOutRow>& left_out) const;
 };
 
 /// Waits for other nodes. `question`: the recorded one; null: no institution answers.
