@@ -453,15 +453,8 @@ Result<ClaimView> view_payouts(const ApiCall& call, const std::vector<claims::Cl
   return out;
 }
 
-Fields search_fields() {
-  Fields out;
-  for (const v1::Input& one : v1::inputs_of<v1::SearchInput>()) out.push_back(one.field);
-  return out;
-}
-
-Result<FoundClaims> search_claims(const ApiCall& call, const ClaimId& after) {
-  v1::SearchInput in;
-  api::read_json(call.body, in);
+Result<FoundClaims> search_claims(const ApiCall& call, const v1::SearchInput& in,
+                                  const ClaimId& after) {
   return search_page(call, in, after);
 }
 

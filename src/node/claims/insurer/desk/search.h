@@ -12,6 +12,10 @@
 
 namespace baolian::node {
 
+namespace v1 {
+struct SearchInput;
+}
+
 struct FoundClaims {
   std::vector<claims::ClaimOfStay> claims;  ///< the newest first
   std::optional<ClaimId> next;
@@ -19,11 +23,10 @@ struct FoundClaims {
   Height recorded;  ///< block of the last entry; 0: none on the chain
 };
 
-/// The members of a request that search_claims() reads.
-Fields search_fields();
 /// One page. A search by anything but ids is recorded first, and so is an access to each claim that
 /// is found by its payout. `after`: zeros for the first page.
-Result<FoundClaims> search_claims(const ApiCall& call, const ClaimId& after);
+Result<FoundClaims> search_claims(const ApiCall& call, const v1::SearchInput& in,
+                                  const ClaimId& after);
 
 /// Records that the member learns the payouts of these claims. Requires: this institution is the
 /// insurer or the hospital of each.
