@@ -9,6 +9,7 @@ target_compile_options(baolian_options INTERFACE
   -Woverloaded-virtual -Wimplicit-fallthrough
   # Clang does not count what a template may use of a type.
   $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-const-variable -Wno-unused-function>
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>  # __COUNTER__ in the macros of Catch2
   $<$<CXX_COMPILER_ID:Clang>:-Werror=thread-safety>  # core/mutex.h
   # GCC takes the empty alternatives of std::variant and std::optional for values that are read.
   $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
