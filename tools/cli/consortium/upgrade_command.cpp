@@ -44,7 +44,7 @@ struct UpgradeStep {
 };
 
 bool is_among(const json& names, const std::string& name) {
-  return std::ranges::contains(names, name);
+  return std::find(names.begin(), names.end(), name) != names.end();
 }
 
 /// The chain wants three active institutions, of which at most one is an insurer.
