@@ -124,7 +124,8 @@ def commands_page(programs: pathlib.Path) -> str:
 
 # Routes -------------------------------------------------------------------------------------------
 
-API = """[Using the API](../integrate/api.md) explains signatures, errors and retries. [openapi.json](../openapi.json) has the same routes for code generators.
+API = """[Using the API](../integrate/api.md) explains signatures, errors and retries, and the [specification](../spec/api.md) has the limits.
+[openapi.json](../openapi.json) has the same routes for code generators.
 
 - The caller needs one of the listed roles. Some routes also need a certain kind of institution.
 - `?` marks a field that the schema does not require. `a.b` is the field `b` of the object `a`, or of each object in the list `a`.
@@ -183,7 +184,7 @@ def callers_of(operation: Json) -> str:
     return ", ".join(operation.get("x-roles", ["any"]))
 
 
-def route_section(name: str, operation: Json, declared: dict[str, tuple[str, str]], specification: str) -> str:
+def route_section(name: str, operation: Json, declared: dict[str, tuple[str, str]]) -> str:
     note, retry = declared.get(re.sub(r"\{\w+\}", "*", name), ("", ""))
     bodies = operation.get("requestBody", {}).get("content", {})
     body = list(field_rows(bodies.get("application/json", {}).get("schema", {})))
@@ -199,9 +200,6 @@ def route_section(name: str, operation: Json, declared: dict[str, tuple[str, str
         out += f"- Retry: {retry}.\n"
     elif bodies:
         out += f"- The body is a file: {', '.join(bodies)}.\n"
-    titles = [part.partition("\n")[0] for part in re.split(r"\n#+ ", specification) if f"`{name}`" in part]
-    if titles:
-        out += "- Details: " + ", ".join(f"[{title}](../spec/api.md#{anchor(title)})" for title in titles) + ".\n"
     parameters = [(f"`{{{one['name']}}}`" if one["in"] == "path" else f"`{one['name']}`?", type_of(one["schema"]), one.get("description", ""))
                   for one in operation.get("parameters", []) if one.get("in") == "query" or "description" in one]
     out += "\n" + fields_table("parameter", parameters) + fields_table("body", [row for row in body if row[0] != "`request_id`?"])
@@ -212,12 +210,12 @@ def route_section(name: str, operation: Json, declared: dict[str, tuple[str, str
 
 
 def api_page(document: Json) -> str:
-    declared, specification = declared_routes(), read("docs/spec/api.md")
+    declared = declared_routes()
     groups: dict[str, str] = {}
     for path, methods in document["paths"].items():
         for method, operation in methods.items():
             group = f"/v1/{operation['tags'][0]}" if "tags" in operation else "Health and version"
-            groups[group] = groups.get(group, "") + route_section(f"{method.upper()} {path}", operation, declared, specification)
+            groups[group] = groups.get(group, "") + route_section(f"{method.upper()} {path}", operation, declared)
     groups["Types"] = "".join(f"### {name}\n\n" + (fields_table("field", list(field_rows(schema))) or f"{type_of(schema)}\n\n")
                               for name, schema in document["components"]["schemas"].items())
     return API + " ·\n".join(map(link, groups)) + "\n\n" + "".join(f"## {group}\n\n{text}" for group, text in groups.items())

@@ -10,7 +10,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # The pages that a user reads, as opposed to those in which one looks something up.
 MANUAL = ("README.md", "CHANGELOG.md", "docs/*.md", "docs/guides/*.md", "docs/operate/*.md", "docs/integrate/*.md")
 WORDS_MAX = {("README.md",): 600, ("CHANGELOG.md",): 1_500, ("docs/dev/architecture.md",): 3_500, MANUAL: 35_000,
-             ("docs/spec/old-versions.md", "docs/spec/releases.md"): 1_000,
+             ("docs/spec/api.md",): 1_500, ("docs/spec/old-versions.md", "docs/spec/releases.md"): 1_000,
              ("docs/spec/bills.md", "docs/spec/counter.md", "docs/spec/payouts.md", "docs/spec/claims.md"): 9_000,
              ("docs/spec/products.md", "docs/spec/policies.md", "docs/spec/tables.md"): 5_500}
 # A guide describes the present. Only these pages name a protocol version or a release, or link to the old ones.

@@ -1,4 +1,4 @@
-/// The routes for a person's own policies (docs/spec/api.md).
+/// The routes for a person's own policies (docs/reference/api.md).
 #pragma once
 
 #include <optional>
