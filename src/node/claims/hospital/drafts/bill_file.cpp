@@ -29,8 +29,8 @@ Result<std::optional<Hash>> accepted_fingerprint(const ApiCall& call) {
 }  // namespace
 
 Result<FoundDraft> find_draft(const Services& services, const DraftId& id) {
-  Bytes lowest(id.view().begin(), id.view().end());
-  lowest.resize(Hash::kSize);
+  Bytes lowest(Hash::kSize);
+  std::ranges::copy(id.view(), lowest.begin());
   TRY(auto rows, services.store.scan(kInboxMessages, Hash::from(lowest), 1));
   if (rows.empty() || draft_id_of(rows[0].key) != id ||
       rows[0].value.options.route != BillRoute::draft || rows[0].value.stays.size() != 1) {
