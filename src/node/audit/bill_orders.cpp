@@ -86,7 +86,7 @@ Result<ledger::Operation> read_request(const v1::LegalRequestInput& one, const R
   if (one.cosignatures.size() != 2) {
     return api::bad_body("'cosignatures' must be those of two persons");
   }
-  TRY(out.cosignatures, api::read_cosignatures(api::answer_json(one.cosignatures)));
+  TRY(out.cosignatures, api::read_cosignatures(one.cosignatures));
   return out;
 }
 

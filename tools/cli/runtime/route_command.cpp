@@ -32,12 +32,14 @@ const v1::Input& input_of_option(const v1::Inputs& inputs, std::string_view opti
 }
 
 /// The option writes what a person typed into `value`, which must outlive the command.
-void add_input_option(CLI::App& command, const std::string& name, const v1::Input& input, json& value) {
+void add_input_option(CLI::App& command, const std::string& name, const v1::Input& input,
+                      json& value) {
   const std::string help(input.field.meaning);
   const auto keep = [&value](const auto& typed) { value = typed; };
   CLI::Option* option = nullptr;
   if (input.field.kind == InputKind::flag) {
-    option = command.add_flag_callback(name, [keep] { keep(true); }, help);
+    option = command.add_flag_callback(
+        name, [keep] { keep(true); }, help);
   } else if (input.field.kind == InputKind::texts) {
     option = command.add_option_function<std::vector<std::string>>(name, keep, help);
   } else if (input.field.kind == InputKind::text || is_time_input(input)) {
@@ -55,7 +57,8 @@ void add_input_option(CLI::App& command, const std::string& name, const v1::Inpu
 }
 
 /// What the node takes for a text that a person typed.
-Result<json> value_for_node(const Context& context, const v1::Input& input, const std::string& typed) {
+Result<json> value_for_node(const Context& context, const v1::Input& input,
+                            const std::string& typed) {
   if (input.is_institution) {
     TRY(const InstitutionId id, find_institution(context, typed));
     return json(id.hex());

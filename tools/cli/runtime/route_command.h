@@ -34,7 +34,8 @@ CLI::App& add_route_command(CLI::App& group, Context& context, const CommandText
 /// An option for an institution takes its name. An option for an input `*_ms` takes a date or a
 /// time, and has no `-ms` in its name.
 template <typename Route>
-CLI::App& add_command(CLI::App& group, Context& context, const CommandText& text, ForPeople people) {
+CLI::App& add_command(CLI::App& group, Context& context, const CommandText& text,
+                      ForPeople people) {
   static_assert(!Route::kRoute.takes_file);
   return add_route_command(group, context, text, Route::kRoute, v1::inputs_of<typename Route::In>(),
                            std::move(people));

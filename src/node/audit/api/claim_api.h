@@ -96,6 +96,8 @@ struct RecomputeOrdered {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/audit/claims/*/recompute",
+      /// `opened` has the escrows that an employee opened, by number of the decision. A read with
+      /// the purpose `HLEGAL` opens `record` and `papers`.
       .summary = "Computes the payout again from the ordered bill.",
       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
       .retry = Retry::runs_again,

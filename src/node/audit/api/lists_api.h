@@ -9,6 +9,9 @@ struct AuditRecord {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/audit/records/*",
+      /// The first eight digits of the id are enough. `refused` is null if there are too many
+      /// refusals to count. `left_out` names authorities whose staff read decisions or letters
+      /// about the record.
       .summary = "The accesses to a record.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
@@ -83,6 +86,9 @@ struct AuditOverdue {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/audit/overdue",
+      /// A missed access report has `system`. A missed monthly account has `month`, `insurer` and
+      /// `reporter`. Their `claim` is empty. The flag `invoice_doubled` is `about` a stay, and
+      /// names the `other` hospital.
       .summary = "Deadlines that were missed.",
       .roles = kAuditRoles | Role::claims_adjuster,
       .retry = Retry::runs_again,
@@ -155,6 +161,8 @@ struct AuditMembers {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/audit/members",
+      /// Lists at most 10,000 members of each institution. If its `next` is not null, ask for that
+      /// `institution` with `after`.
       .summary = "The members that were valid in a period.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
@@ -206,6 +214,8 @@ struct ProveCheckpoint {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/audit/checkpoint",
+      /// `history` proves that the newest header follows from the header `then` at `height`.
+      /// `trail` has the changes of validators.
       .summary = "The newest certified header, and proof of an older one.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
@@ -244,6 +254,10 @@ struct AuditLog {
       .path = "/v1/audit/log",
       /// `count` is the log's length. For the kind reads_at_institution, `left_out` names
       /// `reads_of_copies` and `letters_and_decisions`.
+      /// The pages have each entry exactly once and in order, also those added while you read.
+      /// [Formats](../spec/formats.md) lists the kinds. A node that joined with a snapshot lacks
+      /// the entries below `first_index_here`. The node records a look at a log about a person as a
+      /// question, once in ten minutes.
       .summary = "A page of a list that the chain keeps.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
@@ -261,6 +275,9 @@ struct AuditEvidence {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/audit/evidence",
+      /// `kind` and `id` select a log; `height` and `leaf` select one operation. The default
+      /// `version` is 1. Version 2 adds a summary and names, 3 what the lists about a person lack,
+      /// and 4 who signed and who acted.
       .summary = "Evidence of a list or an operation.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
@@ -278,6 +295,8 @@ struct AuditPersonEvidence {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/audit/evidence",
+      /// `statement` is the `canonical` of a statement from `POST /v1/audit/person`. The default
+      /// and lowest `version` is 2.
       .summary = "Evidence of a list that names its person, or of a signed answer.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,

@@ -54,6 +54,18 @@ struct AuditPerson {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/audit/person",
+      /// See [who may ask](../spec/audit.md#who-may-ask), and the
+      /// [gaps](../spec/person-answer.md#gaps) in `left_out`. One access is one row. Its `outcome`
+      /// is `read`, `granted` (not sent), `released` (not received), `received`, `mismatched`,
+      /// `exported` or `denied`. If the system in `member` read for an employee, `asked_by` is the
+      /// actual reader. `corrected` marks a row that a correction may have given to or taken from
+      /// this person. Erasures are no accesses, and stand in `erasures`. `bases` has the claims and
+      /// consents under which accesses were allowed, and the person's other consents to these
+      /// readers. `reported` has up to 20,000 rows from hospitals' own systems, without search hits
+      /// unless `all` is true. Ask again from `more_from_ms` or `reported_more_from_ms` for the
+      /// rest. In `keys`, only the institution that acted sees the `member`. With `statement`, the
+      /// bureau's node signs which person each list belongs to, for
+      /// [evidence](#post-v1auditevidence).
       .summary = "The accesses to the records of a person.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
@@ -90,6 +102,9 @@ struct AuditAfterRevocation {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/audit/after-revocation",
+      /// Lists revoked and expired consents, each with the grantee's later accesses. It leaves out
+      /// a consent with more than 20,000 accesses, and those above 1,000 from one institution;
+      /// `consents_left_out` counts them.
       .summary = "Accesses after a consent of a person ended.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
@@ -121,6 +136,11 @@ struct AuditInvoice {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/audit/invoice",
+      /// `stands` is false if all reports of the invoice were taken back. `others` has further
+      /// stays with this invoice number. `taken_back`, `refused` and `refused_before` cover only
+      /// the blocks `searched_from` to `searched_to`. Continue with `next` as `after`, under the
+      /// same `request_id`. `older_than_snapshot` and `unreadable` mean that this node lacks
+      /// blocks.
       .summary = "Who reported an invoice, and who tried to.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,

@@ -78,7 +78,7 @@ Result<ConsentRequest> read_consent(const Services& services, const v1::GiveCons
   contracts::ConsentTerms& terms = out.terms;
   if (!in.person) return api::bad_body("'person' must be an object with 'value'");
   TRY(const std::string person, v1::number_of(services, *in.person));
-  TRY(std::string reference, api::form_reference(v1::object_with("form", in.form)));
+  TRY(std::string reference, api::form_reference(in.form));
   terms.id = ConsentId::from(services.keys.salt_of("consent", request).view());
   if (!in.grantee) return api::bad_body("'grantee' must be a text");
   terms.grantee = *in.grantee;

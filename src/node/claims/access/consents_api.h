@@ -35,6 +35,11 @@ struct GiveConsent {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/consents",
+      /// The request needs `form`, `code`, `attest` (the bureau's list) or `person_signs` as
+      /// [evidence](../spec/claims.md#consents). See
+      /// [signing](../spec/api.md#signatures-of-persons-and-employees). To limit a consent to one
+      /// stay of the asking hospital, name it in `encounter`; the node refuses `per_claim`. With
+      /// `"automatic": false`, only employees may read.
       .summary = "Records the consent of a person.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
       .retry = Retry::by_operation,
@@ -72,6 +77,11 @@ struct QueryConsents {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/consents/query",
+      /// The bureau and the regulator get all consents. Another institution gets those in which it
+      /// has a part, and `only_own_part`. Adjusters and data officers also get consents to
+      /// insurers, but one for a single stay only if their hospital reported it. The list has at
+      /// most 1,000 consents that one institution submitted; the fields ending in `left_out` count
+      /// the rest.
       .summary = "The consents of a person.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,
@@ -105,6 +115,8 @@ struct ShowConsentForm {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/consents/*/form",
+      /// Works at the node that stores the form. `{id}` can also be the commitment of a revocation,
+      /// withdrawal or review. The salt commits to the key of the employee `taken_by`.
       .summary = "The form behind a commitment on the chain.",
       .roles = {Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,

@@ -38,6 +38,7 @@ struct ListRecords {
       .path = "/v1/records",
       /// Sorted by id, with all versions of a record on one page. `held_as` is `own` or
       /// `received`.
+      /// Without `limit`, the answer has all records.
       .summary = "The records in the vault of this node.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,
@@ -78,6 +79,11 @@ struct ReadRecord {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/records/*/read",
+      /// A claim's id stands for its bill, and the answer then names the claim's `papers`. A bill
+      /// comes in the [canonical encoding](../spec/formats.md); `baolian --json claim bill` prints
+      /// it as JSON. `registration` names the registration or stay in which the patient is treated.
+      /// The chain gets a commitment to it. The node refuses a reported stay of another person, but
+      /// cannot always tell if that stay has no claim.
       .summary = "Opens a record of this vault.",
       .roles = kAnyMember,
       .retry = Retry::by_operation,
@@ -106,6 +112,12 @@ struct RequestRecord {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/records/*/request",
+      /// A claim's id stands for its bill. Afterwards `read` opens the copy. If the custodian does
+      /// not deliver within 30 seconds, the answer is `timed_out`, and the copy can still arrive.
+      /// While a large record is arriving, the answer is `busy`. Repeat with the same id within two
+      /// minutes to go on waiting. For `HPAYMT`, the legal basis is the claim that names the
+      /// record, otherwise a consent. An insurer's consents are under its own pseudonym of the
+      /// person, so it gets other records only as documents of a claim.
       .summary = "Fetches a record from its custodian.",
       .roles = kAnyMember,
       .retry = Retry::by_operation,

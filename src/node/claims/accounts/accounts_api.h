@@ -61,6 +61,10 @@ struct ShowAccount {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/accounts/*/*",
+      /// `{institution}` is the other side's id, and `{month}` has the form `2026-03`. `side` is
+      /// needed only if the two have an account in each role. `sum_fen` is what the insurer owes,
+      /// and can be negative. Amounts that this node lacks are null. Payouts are sorted by claim
+      /// id. `refused` counts those of this page whose access the chain refused.
       .summary = "The account of one month with another institution, and the payouts behind it.",
       .roles = kAccountants,
       .retry = Retry::runs_again,
@@ -84,6 +88,10 @@ struct ConfirmAccount {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/accounts/*/*/confirm",
+      /// The side that received the money confirms. `amount_fen`, if given, must be the sum without
+      /// its sign. The status is 503 while the payer's node is offline. A regulator's compliance
+      /// officer names the payer in the path and the receiver in `with`, and always gets `to_sign`.
+      /// See [signing](../spec/api.md#signatures-of-persons-and-employees).
       .summary = "Confirms that the money of a month has arrived, which settles the account.",
       .roles = kAccountants,
       .retry = Retry::by_operation,

@@ -9,6 +9,10 @@ struct CompleteIds {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/ids",
+      /// Both parameters are lists with commas. Each beginning has at least eight digits. The kinds
+      /// are `claim`, `policy`, `consent`, `record`, `encounter`, `product`, `catalog` and
+      /// `institution`. For each beginning and kind, the answer has at most 20 ids that concern
+      /// this institution.
       .summary = "The ids that begin with these digits.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

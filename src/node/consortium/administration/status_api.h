@@ -85,6 +85,10 @@ struct ShowStatus {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/status",
+      /// [Readiness](../spec/node.md#readiness) explains `reason` and the counts of validators.
+      /// `stable_height` can be above `height`. `base_height` is that of the snapshot with which
+      /// the node joined, or 0. A value in `peers` is null until that node has sent it. Counters
+      /// begin at the node's start.
       .summary = "The state of this node.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

@@ -56,6 +56,9 @@ struct ShowGovernance {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/governance",
+      /// `proposals` has the 50 newest of each institution, and all that this institution's vote
+      /// can still pass. `open_claims`, `waiting_letters` and `policies_in_force` are given for an
+      /// insurer that is leaving or suspended.
       .summary = "Proposals, votes and the nodes of the network.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

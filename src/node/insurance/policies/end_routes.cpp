@@ -64,7 +64,7 @@ Result<void> check_end_evidence(const EndRequest& end) {
 Result<EndRequest> read_end(const ApiCall& call, const v1::EndPolicies::In& in) {
   EndRequest out;
   TRY(out.reason, api::one_of<EndReason>(in.reason, "reason"));
-  TRY(out.paper, api::form_reference(api::json::object({{"form", in.form}})));
+  TRY(out.paper, api::form_reference(in.form));
   if (enum_name(out.reason).size() + 1 + out.paper.size() > ConsentForm::kReferenceBytesMax) {
     return api::bad_body("'form' is too long");
   }

@@ -68,7 +68,7 @@ class EnrolLineReader {
     TRY(const std::optional<std::int32_t> birth, read_birth(item, row.person));
     out.note = {LineCode::unreadable};
     TRY(out.own.code, read_one_time_code(item.code.value_or("")));
-    TRY(out.reference, form_reference(v1::object_with("form", item.form)));
+    TRY(out.reference, form_reference(item.form));
     row.holder = holder_;
     row.county = input::printable(item.county);
     if (row.county.size() > EnrolledPolicy::kTextBytesMax) {

@@ -66,6 +66,13 @@ struct Enrol {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/policies",
+      /// If a person already has the product for some of these days, the node answers
+      /// `already_exists` and enrols nobody, unless `skip_enrolled` or `refuse_lines` is set. With
+      /// `refuse_lines`, the node makes the request id from the lines. A product without classes
+      /// has `adult` and `minor`, whose ages count only with `refuse_lines`. The source
+      /// `lineal_account` needs `payer`. The node writes the policies first, and then asks the
+      /// bureau to confirm the consents. [Confirm](#post-v1policiesconfirm) explains each line's
+      /// `state`.
       .summary = "Enrols persons in a product.",
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::by_operation,

@@ -26,6 +26,10 @@ struct ImportPolicies {
       .path = "/v1/policies/import",
       /// The list has at most 2 MiB and 10,000 rows. `refused_base64` has the refused lines as
       /// .xlsx.
+      /// The node asks for consents with the purpose `HPAYMT` and the classes `bill`,
+      /// `clinical_summary` and `document`. The bureau's list must cover all of them until
+      /// `consent_to`. Otherwise the person is insured, but the consent has no effect
+      /// (`beyond_evidence`).
       .summary = "Checks or imports a list of persons, and gives the result of each line.",
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::runs_again,  // goes on with what is still open

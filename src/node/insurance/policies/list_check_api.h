@@ -27,6 +27,8 @@ struct CheckList {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/lists/check",
+      /// Send the resulting `lines` to `POST /v1/agreed-lists`, or with `period` to `POST
+      /// /v1/policies/received`.
       .summary = "Reads a list of agreements, premiums received or deaths. Stores nothing.",
       .roles = {Role::data_officer, Role::attestor},
       .retry = Retry::runs_again,

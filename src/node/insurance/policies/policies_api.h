@@ -48,6 +48,8 @@ struct FindPolicies {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/policies/query",
+      /// `consent` can also be a [state of the confirmation](#post-v1policiesconfirm). A consent
+      /// from a counter counts as `confirmed`, unless it is for one stay.
       .summary = "The policies of a person. The question is recorded.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,
@@ -126,6 +128,9 @@ struct ShowPolicy {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/policies/*",
+      /// `lapsed`, `refund_due` and `refunded` mean that the policy never began. The node records
+      /// no access before the first decision. If the chain refuses the access, the sums are
+      /// missing.
       .summary = "A policy with its claims and sums.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
@@ -238,6 +243,12 @@ struct ConfirmPolicies {
       .method = "POST",
       .path = "/v1/policies/confirm",
       /// Takes at most 1,000 policies. Without any, it goes through all unconfirmed ones, in pages.
+      /// Only a consent with the `state` `confirmed` has effect. `no_evidence`, `beyond_evidence`
+      /// and `revoked_since` mean that evidence is missing, covers less, or was ended by a
+      /// revocation. `needs_guardian` and `no_person_number` concern the person. `code_wrong`,
+      /// `code_used`, `code_expired` and `codes_blocked` concern the one-time code. `form_differs`,
+      /// `consent_unknown` and `consent_over` mean that the form does not fit, or that the consent
+      /// is unknown or has ended. After `not_answered` or `not_written`, try again.
       .summary = "Has the consents of policies confirmed.",
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::runs_again,  // goes on with what is still open

@@ -10,6 +10,10 @@ struct SimulateProducts {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/products/simulate",
+      /// Works at an insurer. Takes up to 1,000 files, with 16 MiB and 100,000 bills together.
+      /// Bills times designs may be 400,000. `insured`, `weight`, `growth` and `changes` are texts,
+      /// as in `baolian product simulate`. A list's id means its newest version. The answer names
+      /// the first 100 unreadable bills. The status is 503 while another simulation runs.
       .summary = "What one or two products would pay for a set of bills. Stores nothing.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

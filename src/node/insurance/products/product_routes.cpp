@@ -182,7 +182,7 @@ Result<v1::PublishProduct::Out> publish_product(std::mutex& publishing, const Ap
       read_publication(call, in.content_base64.value_or(""), in.choices, call.services.self));
   const contracts::ProductRegister& content = publication.registration;
   ledger::Operation operation = contracts::make_operation(content, id);
-  TRY(operation.cosignatures, api::read_cosignatures(api::json(in.cosignatures)));
+  TRY(operation.cosignatures, api::read_cosignatures(in.cosignatures));
   if (operation.cosignatures.size() > content.sharers.size()) {
     return api::bad_body("'cosignatures' has one signature of each sharer, and no other");
   }

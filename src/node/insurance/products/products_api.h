@@ -16,6 +16,10 @@ struct PublishProduct {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/products",
+      /// `POST /v1/products/check` makes `content_base64` from a product file. `cosignatures` has
+      /// one of each co-insurer, for the [registration](#post-v1productsregistration). Without
+      /// `content_base64`, the route needs `premium_sources`, `from` and `to`, and nobody can ever
+      /// decide the product's claims.
       .summary = "Publishes an insurance product.",
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::by_operation,
@@ -45,6 +49,9 @@ struct ShowRegistration {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/products/registration",
+      /// A co-insurer cosigns `registration_base64` as countersigner, valid for at most
+      /// `signature_ms`. `institution` names the lead insurer, if that is another one. A `share` is
+      /// in parts per million.
       .summary = "What the sharers of a product sign. Stores nothing.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,

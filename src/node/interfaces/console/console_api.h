@@ -61,6 +61,22 @@ struct ListFeed {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/feed",
+      /// A bureau or regulator gets all events. The types are `stay.` with `reported`, `corrected`;
+      /// `claim.` with `filed`, `received`, `needs_paper`, `needs_person`, `decided`, `paid`,
+      /// `closed`, `withdrawn`, `void`; `record.` with `read`, `received`, `denied`, `erased`,
+      /// `destroyed`, `kept`; `consent.` with `given`, `revoked`; `account.` with `settled`,
+      /// `overdue`; `policies.` with `premium`, `ended`, `balances`; `proposal.` with `opened`,
+      /// `applied`; `letter.waits`, `deadline.missed` and `product.reported`. `kinds` takes types
+      /// or their first words: `claim.paid,record`. `code` names a missed deadline, a refusal, or
+      /// what became of a premium: `debited`, `returned` or `received`. An insurer gets no
+      /// `stay.reported`, and an enrolment causes no `consent.given`. After `stay.corrected`, each
+      /// claim has `claim.received`, `claim.decided` and `claim.paid` again. The chain hides
+      /// amounts, so ask for the [ClaimResponse](#post-v1fhirclaimresponse_search) to learn whether
+      /// money was paid. An event has the same `id` on every node, and `after` takes it too.
+      /// Without `after`, the feed starts now; `0` is the oldest stored block. A block that the
+      /// node no longer has gives `pruned`. A block that it does not have yet gives an empty answer
+      /// with a `note`. The node holds up to 256 requests with `wait_ms`. A member's 33rd ends that
+      /// member's oldest one with an empty answer.
       .summary = "Events that concern this institution, in order.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
@@ -92,6 +108,10 @@ struct ShowOverview {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/overview",
+      /// Counts the events of the [feed](#get-v1feed), without corrected bills and decisions that
+      /// replace another. `from_ms` is at most 7 days ago, and is rounded down to a quarter of an
+      /// hour; the default is the chain's midnight. `median_ms` counts from the report of the
+      /// discharge, with two significant digits. After a start, ask again until `complete` is true.
       .summary = "Counts and durations of recent stays, claims and accesses.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

@@ -12,6 +12,8 @@ struct MyStatus {
       .method = "GET",
       .path = "/v1/my/status",
       /// `person` is masked. `revision` changes whenever the person's lists change.
+      /// The [specification](../spec/api.md#signatures-of-persons-and-employees) has the rules for
+      /// all routes below `/v1/my`.
       .summary = "Whose key this is, and whether the lists have changed.",
       .roles = kPerson,
       .retry = Retry::runs_again,
@@ -31,6 +33,8 @@ struct MyAccesses {
       .path = "/v1/my/accesses",
       /// Shows no members or ids. `repeated` counts the accesses of one system within an hour that
       /// a row stands for.
+      /// The node records a look at the lists as a question, once in ten minutes. `corrected_stays`
+      /// in `left_out` names a hospital that has corrected a stay to another patient.
       .summary = "Who accessed the own data.",
       .roles = kPerson,
       .retry = Retry::runs_again,
@@ -81,6 +85,9 @@ struct MyClaims {
       .path = "/v1/my/claims",
       /// `all_hospitals` is false at a hospital.
       /// `amounts=1` asks the insurers for `payable_fen`, for up to 5 s.
+      /// A hospital serves only the claims that it reported. A stay that was corrected to another
+      /// patient leaves the list. After a decision, only its hospital knows that, and other nodes
+      /// show the claim as `in_doubt`.
       .summary = "The own claims.",
       .roles = kPerson,
       .retry = Retry::runs_again,

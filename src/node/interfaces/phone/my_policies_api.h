@@ -59,6 +59,11 @@ struct PrepareMyConsent {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/my/policies/*/consent",
+      /// The consent serves all policies under the same pseudonym. It has the purpose and classes
+      /// of an [import](#post-v1policiesimport), and ends two years after their last cover. Compare
+      /// it with the policy's `offer`, and sign with the key for `care`. The node stores this
+      /// signature, and signs as attestor. It refuses if the person has got another policy or
+      /// consent under that pseudonym meanwhile.
       .summary = "Prepares the missing consent for an own policy.",
       .roles = kPerson,
       .retry = Retry::runs_again,

@@ -27,7 +27,7 @@ Result<v1::AdmitPhone::Out> admit_phone(Phones& phones, const ApiCall& call,
   TRY(const Person holder, services.pseudonyms.find(owner.number));
   TRY(owner.care, subject_of_key(services, holder, kCare));
   owner.key = in.key;
-  TRY(const std::string form, api::form_reference(v1::object_with("form", in.form)));
+  TRY(const std::string form, api::form_reference(in.form));
   if (!has_paper_number({{}, {}, {}, form})) {
     return api::bad_body("'form' must be the number of the form that the person signed");
   }
@@ -83,7 +83,7 @@ Result<v1::RemovePhone::Out> remove_phone(Phones& phones, const ApiCall& call,
   const Services& services = call.services;
   TRY(call.node.attestation.attestor().require_key());
   TRY(const std::string person, v1::number_of(services, in.person));
-  TRY(const std::string form, api::form_reference(v1::object_with("form", in.form)));
+  TRY(const std::string form, api::form_reference(in.form));
   if (!has_paper_number({{}, {}, {}, form})) {
     return api::bad_body("'form' must be the number of the form that the person signed");
   }

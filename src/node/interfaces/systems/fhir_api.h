@@ -20,6 +20,7 @@ struct SearchClaimResponses {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/fhir/ClaimResponse/_search",
+      /// Takes the terms of a [search](#post-v1claimssearch).
       .summary = "State, payout and payment of claims, as FHIR.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor, Role::data_officer},
       .retry = Retry::runs_again,
@@ -36,6 +37,7 @@ struct SearchExplanations {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/fhir/ExplanationOfBenefit/_search",
+      /// Takes the terms of a [search](#post-v1claimssearch).
       .summary = "Claims with items and reasons, as FHIR.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
       .retry = Retry::runs_again,
@@ -53,6 +55,9 @@ struct SearchAuditEvents {
       .method = "POST",
       .path = "/v1/fhir/AuditEvent/_search",
       /// Takes one of `person`, `record` and `institution`.
+      /// An export to another region has the DICOM type 110106, and that region's chain id as its
+      /// destination. An emergency access has the further purpose `BTG`. An erasure has the action
+      /// `D` for a destruction, otherwise `U`.
       .summary = "Accesses about a person, to a record or by an institution, as FHIR.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,

@@ -207,7 +207,7 @@ Result<v1::RemovePersonKey::Out> remove_person_key(AttestationClient& client, co
   TRY(auto written, api::written_before<contracts::ConsentRegisterKey>(services, id));
   if (!written) {
     TRY(const RegisteredKey registered, find_key(services.state(), in.key));
-    TRY(std::string reference, api::form_reference(v1::object_with("form", in.form)));
+    TRY(std::string reference, api::form_reference(in.form));
     const KeptForms forms =
         taken_form(ConsentId{}, "", std::move(reference), call.member.member.signing_key);
     // An attestor may correct its own attestation. Otherwise the person must want it.

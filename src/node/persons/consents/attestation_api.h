@@ -10,6 +10,11 @@ struct IssueOneTimeCode {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/authorizations",
+      /// Works at a bureau or hospital with an attestor key. A code for a consent needs `grantee`,
+      /// `purposes`, `classes` and `to`. A data officer can add `register_key` with the person's
+      /// public `key`. With `for` (`revoke`, `withdraw`, `review` or `end`), the code serves one
+      /// such request at the grantee, or ends all earlier consents to it. Only the bureau issues a
+      /// code for `end`.
       .summary = "Issues a one-time code to a person.",
       .roles = {Role::data_officer, Role::attestor},
       .retry = Retry::runs_again,  // the answer is a secret
@@ -126,6 +131,8 @@ struct RegisterPersonKey {
       .method = "POST",
       .path = "/v1/person-keys",
       /// `audience` is `care` or an insurer's id.
+      /// The node writes nothing yet. See
+      /// [signing](../spec/api.md#signatures-of-persons-and-employees).
       .summary = "Prepares the registration of the key of a person.",
       .roles = {Role::data_officer},
       .retry = Retry::by_operation,
@@ -154,6 +161,8 @@ struct SendCosigned {
       .method = "POST",
       .path = "/v1/operations",
       /// A compliance officer may send only the confirmation of a monthly account.
+      /// Only a data officer may send a person's new key. See
+      /// [signing](../spec/api.md#signatures-of-persons-and-employees).
       .summary = "Sends an operation that a person or an employee has signed.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer, Role::compliance},
       .retry = Retry::by_operation,

@@ -149,7 +149,7 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
                                       const Hash& about) {
   const ApiCall& call = action.call;
   RequestEvidence out;
-  TRY(std::string reference, form_reference(v1::object_with("form", in.form)));
+  TRY(std::string reference, form_reference(in.form));
   out.person_signs = in.person_signs;
   using contracts::SignedBy;
   out.employee = {

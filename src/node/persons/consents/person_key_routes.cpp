@@ -134,7 +134,7 @@ Result<v1::RegisterPersonKey::Out> register_person_key(const ApiCall& call,
                                       .request_id = id};
   TRY(const std::string person, v1::number_of(call.services, in.person));
   TRY(const InstitutionId audience, read_audience(in.audience.value_or("care")));
-  TRY(const std::string reference, api::form_reference(v1::object_with("form", in.form)));
+  TRY(const std::string reference, api::form_reference(in.form));
   ConsentRegisterKey content;
   TRY(const Person holder, call.services.pseudonyms.find(person, {.audience = audience}));
   TRY(content.subject, subject_of_key(call.services, holder, audience));

@@ -32,6 +32,9 @@ struct WithdrawClaim {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/withdraw",
+      /// The request needs `form`, `code` or `person_signs` as
+      /// [evidence](../spec/contracts.md#requests-of-a-person). See
+      /// [signing](../spec/api.md#signatures-of-persons-and-employees).
       .summary = "Withdraws a claim at the request of its person.",
       .roles = {Role::clinician, Role::data_officer},
       .retry = Retry::by_operation,
@@ -45,6 +48,9 @@ struct RequestReview {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/review",
+      /// The request needs `form`, `code` or `person_signs` as
+      /// [evidence](../spec/contracts.md#requests-of-a-person). See
+      /// [signing](../spec/api.md#signatures-of-persons-and-employees).
       .summary = "Asks for a review of the decision.",
       .roles = {Role::clinician, Role::data_officer},
       .retry = Retry::by_operation,
@@ -59,6 +65,9 @@ struct RevokeConsent {
       .path = "/v1/consents/*/revoke",
       /// `other_consents` counts the consents to this grantee that still have effect under the same
       /// pseudonym.
+      /// The request needs `form`, `code` or `person_signs` as
+      /// [evidence](../spec/contracts.md#requests-of-a-person). See
+      /// [signing](../spec/api.md#signatures-of-persons-and-employees).
       .summary = "Revokes one consent, such as one that was entered by mistake.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
       .retry = Retry::by_operation,
@@ -76,6 +85,9 @@ struct RevokeConsents {
       .path = "/v1/consents/revoke",
       /// With `employee_signs` or `person_signs`, the consents in `unsigned_consents` still
       /// stand. Revoke each by its id, with the same evidence.
+      /// The request needs `form`, `code` or `person_signs` as
+      /// [evidence](../spec/contracts.md#requests-of-a-person). See
+      /// [signing](../spec/api.md#signatures-of-persons-and-employees).
       .summary = "Ends all consents of a person to an institution, of all years.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
       .retry = Retry::kept_answer,

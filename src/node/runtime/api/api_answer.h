@@ -1,5 +1,5 @@
-/// Answers with a type. A RECORD, or another struct with FIELDS, is written as a JSON object. With a
-/// constant `kSchema`, it has that name in the OpenAPI document.
+/// Answers with a type. A RECORD, or another struct with FIELDS, is written as a JSON object.
+/// With a constant `kSchema`, it has that name in the OpenAPI document.
 ///
 /// The JSON form of ledger/json.h does not fit, because it writes large numbers as texts.
 #pragma once
@@ -15,9 +15,6 @@ namespace baolian::node::api {
 #define OMITTED_FIELD(member, meaning) \
   FIELD_AS(::baolian::node::v1::Omitted<typename decltype(member)::value_type>, member, meaning)
 #define INLINE_FIELDS(member) FIELD_AS(::baolian::node::v1::Inline<decltype(member)>, member, "")
-// TEMPORARY
-#define SHAPED_FIELD(member, shape, meaning) FIELD_AS(decltype(member), member, meaning)
-#define OMITTED_JSON SHAPED_FIELD
 
 /// After FIELDS: members that only answers have, so that a stored or signed struct keeps its bytes.
 #define ANSWER_FIELDS static constexpr auto kAnswerFields = ::baolian::FieldList

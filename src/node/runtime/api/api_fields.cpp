@@ -116,14 +116,6 @@ Result<void> check_parameters(const net::HttpRequest& request, const Fields& kno
 
 }  // namespace
 
-Field person_field() { return {"person", Field::object, {{"system"}, {"value"}}}; }
-
-Fields window_fields() { return {{"from_ms", Field::number}, {"to_ms", Field::number}}; }
-
-Fields scope_fields() {
-  return {{"purposes", Field::texts}, {"classes", Field::texts}, {"level_max", Field::number}};
-}
-
 Result<json> check_fields(const ApiRoute& route, const net::HttpRequest& request) {
   const bool is_question = route.method == "GET";
   TRY(check_parameters(request, is_question

@@ -8,11 +8,6 @@
 
 namespace baolian::node::api {
 
-// Fields that several routes have.
-Field person_field();
-Fields window_fields();  ///< the time of an audit question
-Fields scope_fields();   ///< of a consent
-
 /// Checks names and types of all parameters and members; handlers check the values. Every GET
 /// accepts min_height, every POST request_id.
 /// Returns: the body; Errc::bad_argument with the field and what is allowed; the errors of

@@ -142,11 +142,6 @@ Result<std::uint64_t> query_number(const net::HttpRequest& request, const char* 
   return bad_body(std::string("'") + name + "' must be a number");
 }
 
-Result<std::size_t> query_limit(const net::HttpRequest& request, std::size_t most) {
-  TRY(const std::uint64_t asked, query_number(request, "limit", most));
-  return std::min<std::size_t>(asked, most);
-}
-
 Result<std::string> text(const json& object, const char* name) {
   const auto found = object.find(name);
   if (found == object.end() || !found->is_string()) {
@@ -172,13 +167,6 @@ Result<std::uint64_t> number_or(const json& object, const char* name, std::uint6
   return found->get<std::uint64_t>();
 }
 
-Result<bool> flag_or(const json& object, const char* name, bool fallback) {
-  const auto found = object.find(name);
-  if (found == object.end()) return fallback;
-  if (!found->is_boolean()) return bad_body(std::string("'") + name + "' must be true or false");
-  return found->get<bool>();
-}
-
 Result<Bytes> base64_member(const json& object, const char* name) {
   const auto found = object.find(name);
   if (found == object.end() || !found->is_string()) return text(object, name).error();
@@ -202,10 +190,10 @@ const json& list_member(const json& object, const char* name) {
   return object.contains(name) ? object[name] : kEmpty;
 }
 
-Result<std::vector<ledger::Cosignature>> read_cosignatures(const json& list) {
+Result<std::vector<ledger::Cosignature>> read_cosignatures(const std::vector<std::string>& list) {
   std::vector<ledger::Cosignature> out;
-  for (const json& hex : list) {
-    TRY(const Bytes bytes, from_hex(hex.get<std::string>()));
+  for (const std::string& hex : list) {
+    TRY(const Bytes bytes, from_hex(hex));
     TRY(out.emplace_back(), decode<ledger::Cosignature>(bytes));
   }
   return out;
@@ -238,9 +226,8 @@ std::string logged_form(const std::string& reference) {
   return reference.empty() ? "" : "form " + reference;
 }
 
-Result<std::string> form_reference(const json& object) {
-  if (!object.contains("form")) return std::string();
-  TRY(std::string reference, text(object, "form"));
+Result<std::string> form_reference(const std::optional<std::string>& form) {
+  const std::string reference = form.value_or("");
   if (reference.size() > ConsentForm::kReferenceBytesMax) {
     return bad_body("'form' may have 128 bytes at most");
   }

@@ -36,22 +36,18 @@ std::optional<std::uint64_t> parse_number(std::string_view digits);
 /// A number from the target's query; `fallback` if it is missing.
 Result<std::uint64_t> query_number(const net::HttpRequest& request, const char* name,
                                    std::uint64_t fallback);
-/// The parameter "limit", but no more than `most`.
-Result<std::size_t> query_limit(const net::HttpRequest& request, std::size_t most = kPageMax);
 
 /// Members of an object. Returns: Errc::bad_argument with the member and its allowed values.
 Result<std::string> text(const json& object, const char* name);
 std::string text_or(const json& object, const char* name, const std::string& fallback);
 Result<std::uint64_t> number_or(const json& object, const char* name, std::uint64_t fallback,
                                 std::uint64_t low, std::uint64_t high);
-Result<bool> flag_or(const json& object, const char* name, bool fallback);
 Result<Bytes> base64_member(const json& object, const char* name);
 Result<Bytes> base64_bytes(std::string_view encoded, const char* name);
 Result<Bytes> hex_member(const json& object, const char* name);
 /// Empty if it is missing. Requires: the route declares the member as a list.
 const json& list_member(const json& object, const char* name);
-/// Requires: a list of texts.
-Result<std::vector<ledger::Cosignature>> read_cosignatures(const json& list);
+Result<std::vector<ledger::Cosignature>> read_cosignatures(const std::vector<std::string>& list);
 /// The person id from {"person": {"value": ...}}.
 Result<std::string> person(const json& object);
 /// The same as a person's number, normalized. Returns: Errc::bad_argument with the reason.
@@ -60,7 +56,7 @@ Result<std::string> person_number(const Services& services, const json& object);
 /// because programs of release 0.1 stored persons under such texts.
 Result<std::string> known_person(const Services& services, const json& object);
 /// The reference of the paper, scan or recording that documents the person's statement.
-Result<std::string> form_reference(const json& object);
+Result<std::string> form_reference(const std::optional<std::string>& form);
 /// The same for an entry of the staff log; empty without a reference.
 std::string logged_form(const std::string& reference);
 /// Converts "2026-11-22" to days since 1970-01-01.
@@ -93,13 +89,6 @@ template <typename Id>
 Result<Id> id_or(const json& object, const char* name, const Id& fallback) {
   if (text_or(object, name, "").empty()) return fallback;
   return id_member<Id>(object, name);
-}
-
-/// The parameter "after"; zeros if it is missing.
-template <typename Id>
-Result<Id> query_after(const net::HttpRequest& request) {
-  if (!request.query.contains("after")) return Id{};
-  return id_from<Id>(request.query.at("after"), "'after'");
 }
 
 /// The enum value with this name. Returns: Errc::bad_argument with the allowed names.

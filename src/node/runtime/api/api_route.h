@@ -129,13 +129,6 @@ struct Field {
   std::uint64_t maximum = 0;  ///< of a number, for the OpenAPI document; 0: none
   std::string_view meaning = {};
 };
-inline Field number_up_to(std::string_view name, std::uint64_t maximum) {
-  return {.name = name, .kind = Field::number, .maximum = maximum};
-}
-inline Field required(Field field) {
-  field.is_required = true;
-  return field;
-}
 using Fields = std::vector<Field>;
 Fields operator+(Fields left, const Fields& right);
 

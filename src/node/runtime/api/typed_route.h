@@ -15,6 +15,7 @@
 /// inputs that they do not know. So a released default never changes.
 ///
 /// The templates only list and copy members. All rules are in typed_route.cpp, for the build time.
+/// The answer is the split, as of [settle](#post-v1countersettle).
 #pragma once
 
 #include "node/runtime/api/json_schema.h"
@@ -59,6 +60,7 @@ struct Input {
   Field field;
   InputRule rule;
   std::size_t id_bytes = 0;                     ///< of an id
+  bool is_institution = false;                  ///< the command line takes its name
   std::vector<std::string_view> names = {};     ///< of an enum
   const std::vector<Input>* members = nullptr;  ///< of a struct
 };
@@ -87,6 +89,7 @@ void describe_type(Input& out) {
     out.field.kind = out.field.kind == Field::object ? Field::objects : Field::texts;
   } else if constexpr (kIsFixedBytes<T>) {
     out.id_bytes = T::kSize;
+    out.is_institution = std::same_as<T, InstitutionId>;
   } else if constexpr (CodecEnum<T>) {
     out.names = api::names_of<T>();
   } else if constexpr (CodecStruct<T>) {
@@ -199,7 +202,7 @@ Result<Id> id_or_zeros(const std::optional<std::string>& hex, std::string_view n
   return fail(Errc::bad_argument,
               std::string("'").append(name).append("' must be hexadecimal digits of an id"));
 }
-/// One input, for a check that routes without a type use too.
+/// One input, for a check of api_json.h that reads an object.
 nlohmann::json object_with(const char* name, const std::optional<std::string>& text);
 /// As api::civil_day_or() and api::base64_member(), for the input `name`.
 Result<std::uint32_t> day_of(const std::optional<std::string>& date, const char* name,

@@ -195,6 +195,14 @@ struct Settle {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/counter/settle",
+      /// The file has one stay, and the node records the access to its bill.
+      /// [Faults](../spec/counter.md#faults-of-the-bill) give 409 with `bill_has_faults` and the
+      /// list `faults`. After an error, send the same file again. While `receipt_missing` or
+      /// `refund_unconfirmed` is true, pay nothing out before `leave` has recorded `paid_fen`.
+      /// `total` and `public` are 0 if the node does not know them. If adjusters review a decided
+      /// claim, its payer is not `agreed`, but its payout still counts. After a correction,
+      /// `patient_gets_back_fen` is at most what the hospital still holds. For a stay of the wrong
+      /// patient, it is `paid_fen`.
       .summary =
           "Reports or corrects the bill of a patient at the counter, and answers who pays what.",
       .roles = {Role::data_officer},
@@ -236,6 +244,7 @@ struct Reverse {
       .method = "POST",
       .path = "/v1/stays/*/reverse",
       /// Reports a version of the bill without invoices, and records the access.
+      /// The answer is the split, as of [settle](#post-v1countersettle).
       .summary = "Reverses the bill of a stay, and answers who gets what back.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
@@ -315,6 +324,9 @@ struct ListStays {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/stays",
+      /// The newest stay comes first, back to the oldest stored block. `state=waiting` lists, in no
+      /// order, the stays for which a claim can still be filed. `state=open` needs a data officer,
+      /// and records an access to each bill.
       .summary = "The stays that this hospital reported.",
       .roles = {Role::clinician, Role::data_officer},
       .retry = Retry::runs_again,

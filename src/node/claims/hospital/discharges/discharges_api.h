@@ -60,6 +60,11 @@ struct ReportDischarges {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/discharges",
+      /// [Connect a system](../integrate/start.md#report-a-discharge-with-a-token) explains each
+      /// `outcome`. Only a data officer can state `paid` and `refund`. A stay that was reported
+      /// with the same content gets its first result, with `repeated`. `passed_over` names
+      /// resources that are neither stay nor bill. A bill that moves a stay to the right patient
+      /// waits until the wrong patient's insurers have decided again.
       .summary =
           "Reports the stays of a file (FHIR, or calls of the national interface) and "
           "files their claims.",

@@ -43,6 +43,10 @@ struct ListClaims {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/claims",
+      /// A bureau or regulator sees all claims, and another institution those of which it is a
+      /// party. The pages have each claim exactly once that existed when you began; they may lack
+      /// newer ones. `state` is compared when a page is made. With `amounts=1`, a role that may not
+      /// see payouts gets `originator_role`.
       .summary = "The claims that this institution may see.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
@@ -120,6 +124,8 @@ struct SearchClaims {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/search",
+      /// All terms must match. `text` stands alone: the node tries it as each term that it could
+      /// be. A search by more than ids needs [a role](commands.md#baolian-claim-search).
       .summary = "Finds claims by person, stay, policy, claim or payout.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
@@ -176,6 +182,8 @@ struct ExplainClaim {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/claims/*/explanation",
+      /// Each decision's `payable_fen` replaces the earlier one, so never add them. If the chain
+      /// refuses the access, the decisions lack amounts and reasons.
       .summary = "The decisions on a claim with their reasons.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
@@ -239,6 +247,9 @@ struct DeliverLetter {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/letter",
+      /// Works at the insurer, the hospital and the bureau, unless the decision was replaced or the
+      /// bill corrected. The node records the handover in the clerk's name before it returns the
+      /// text.
       .summary = "Hands a letter to its person.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
       .retry = Retry::runs_again,  // each showing of a letter is recorded
@@ -266,6 +277,8 @@ struct CompareVersions {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/claims/*/versions",
+      /// The node pairs items by code and name. It does not list an item that only moved to another
+      /// invoice. Returns are negative.
       .summary = "The difference between two versions of a claim's bill.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
       .retry = Retry::runs_again,
@@ -347,6 +360,7 @@ struct SignDecision {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/decision",
+      /// With the outcome `signed`, the node posts the decision once the hospital has answered.
       .summary = "Signs a proposed decision.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::runs_again,  // goes on with what is still open
@@ -383,6 +397,10 @@ struct CloseCase {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/close-case",
+      /// `{id}` is the stay if the case has no claim. Without `case`, the route ends `money_kept`
+      /// or `bill_corrected`, or else the only case. A case that holds a bank order needs
+      /// `pay_in_full`. After `bill_corrected`, the node holds the claim's letters until
+      /// `same_person` is true.
       .summary = "Ends a case that no decision ends, with a note.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::kept_answer,
@@ -448,6 +466,12 @@ struct ProposeDecision {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/proposal",
+      /// Check the amounts before you sign. `payouts` opens the commitments of the lines in
+      /// `content`, `kept_blinding` the overpayment, and `benefit_blinding` the fixed benefit.
+      /// Together they must add up to `payable_fen`. Cosign `content`, and any `content_alone`, in
+      /// the capacity *second_approver*, valid until `due_ms`. Then send the
+      /// [decision](#post-v1claimsiddecision). A second adjuster sends the first one's
+      /// `content_hash` instead of a ruling. `access` serves for 15 minutes.
       .summary = "The decision that would follow from a ruling.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::runs_again,
@@ -516,6 +540,12 @@ struct ShowOptions {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/options",
+      /// Works in any state of the claim, and stores nothing. An answer can be `open`. Entries of
+      /// the ruling take precedence over `answers`. The node computes each choice with the other
+      /// answers. The questions depend on `diagnoses`; send the same list for the proposal. A
+      /// payout's `shares` add up to the bill, and are empty for an earlier version of it. The node
+      /// opens the first five `similar_bills` and records each access, unless the request has
+      /// `access`.
       .summary = "The bill of a claim, its open questions, and the payout of each answer.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::runs_again,

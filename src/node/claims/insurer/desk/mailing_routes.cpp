@@ -88,7 +88,7 @@ Result<v1::ListMailings::Out> list_mailings(const LetterStore& letters, const Ap
 Result<std::vector<LetterVisit>> read_mailing(const ApiCall& call, const v1::MailLetters::In& in) {
   LetterVisit visit;
   TRY(visit.language, api::one_of<contracts::Language>(in.language.value_or("zh"), "language"));
-  TRY(visit.form, api::form_reference(v1::object_with("form", in.form)));
+  TRY(visit.form, api::form_reference(in.form));
   visit.member = call.member;
   if (in.letters.empty() || in.letters.size() > kLettersAtOnce)
     return api::bad_body("'letters' must name 1 to 50 letters");

@@ -10,6 +10,11 @@ struct ListPayments {
       .method = "GET",
       .path = "/v1/payments",
       /// With amounts, `height` names the block at which the list was read.
+      /// `amounts=0` leaves out the amounts, and records no access. `limit` selects the newest
+      /// payments; without it, the answer has all. See the [states](../spec/claims.md#payments) and
+      /// [held orders](../spec/adapters.md#held-orders). A person's repayment has the state
+      /// `returned` and a negative amount, and is listed only without the filter `state`.
+      /// `may_be_paid` means that the bank's outcome is unknown.
       .summary = "Payment orders of this insurer.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
       .retry = Retry::runs_again,
