@@ -22,7 +22,7 @@ WEB = pathlib.Path(__file__).resolve().parents[3] / "web"
 # this order. pseudonyms counts enrolments at insurer A; settlement and erasure move the clock, so they are last.
 NETWORKS = [
     ["administration", "counter", "live", "shell_harness", "shell_login", "verify", "with_portal"],
-    ["audit", "desk", "products", "shell_headers", "shell_safeguards", "welcome"],
+    ["audit", "desk", "generated_client", "products", "shell_headers", "shell_safeguards", "welcome"],
     ["access_logs", "pseudonyms", "publishing", "recoding", "settlement"],
     ["corrections", "emergency", "flags", "laboratory", "tasks", "erasure"],
 ]

@@ -48,7 +48,7 @@ def test(_make, options):
     operations = {f"{method.upper()} {path}": operation
                   for path, methods in json.loads(done.stdout)["paths"].items() for method, operation in methods.items()}
     empty = [name for name, one in operations.items() if {"schema": {"type": "object"}} in one["responses"]["200"]["content"].values()]
-    check(not empty, f"routes without `.answer`: {empty}")
+    check(not empty, f"answers without members: {empty}")
     check(len({one["operationId"] for one in operations.values()}) == len(operations), "two operations have one id")
     by_hand = r"/v1/(audit|tokens|members|governance|operations|consents|proposals|my)\b|/(decision|proposal)$|GET .*AuditEvent"
     opened = [name for name, one in operations.items() if {"token": []} in one["security"] and re.search(by_hand, name)]
