@@ -11,9 +11,11 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
+#include "node/audit/api/counts_api.h"
 #include "node/claims/accounts/account_routes.h"
 
 namespace baolian::cli {
@@ -301,21 +303,15 @@ void add_account_commands(CLI::App& app, Context& context) {
 }
 
 void add_counter_times_command(CLI::App& audit_group, Context& context) {
-  CLI::App& command = *audit_group.add_subcommand(
-      "counter", "How often and how fast each insurer settles at the counter");
-  command.footer(
-      "For bureaus and regulators. A settlement is a claim that was filed in the month. It was at\n"
-      "the counter if its first payout was for the bill's first version and went to the hospital.\n"
-      "The time is from the filing to that payout.\n\n"
-      "Example:\n  baolian audit counter --month 2026-12");
-  const auto ask_times = [](Context& asking, const AccountOptions& options) -> Result<json> {
-    TRY(const std::string query, month_query(options.month));
-    return asking.get("/v1/audit/counter" + query);
-  };
-  command.add_option(
-      "--month",
-      add_action<AccountOptions>(command, context, ask_times, print_counter_times)->month,
-      "default: this month");
+  add_command<v1::AuditCounterTimes>(
+      audit_group, context,
+      {"counter", "How often and how fast each insurer settles at the counter",
+       "For bureaus and regulators. A settlement is a claim that was filed in the month. It was"
+       " at\nthe counter if its first payout was for the bill's first version and went to the "
+       "hospital.\n"
+       "The time is from the filing to that payout.\n\n"
+       "Example:\n  baolian audit counter --month 2026-12"},
+      print_counter_times);
 }
 
 }  // namespace baolian::cli

@@ -8,6 +8,7 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
 #include "node/claims/insurer/desk/claims_api.h"
 #include "node/claims/insurer/desk/details_api.h"
@@ -225,18 +226,15 @@ void add_claim_commands(CLI::App& app, Context& context) {
       ->excludes("--amounts");
   list->add_option("--limit", filter->limit, "only the newest so many")->check(CLI::Range(1, 1000));
 
-  auto id = std::make_shared<std::string>();
-  auto* one = group->add_subcommand("show", "One claim with all its fields");
-  one->add_option("claim", *id, "claim id")->required();
-  one->footer("Example:\n  baolian claim show 41d0…");
-  one->callback(
-      [id, &context] { show(context, context.call<v1::ShowClaim>(*id, {}), print_claim); });
+  add_command<v1::ShowClaim>(
+      *group, context,
+      {"show", "One claim with all its fields", "Example:\n  baolian claim show 41d0…"},
+      print_claim);
 
-  auto* timeline = group->add_subcommand("timeline", "What happened to a claim, with times");
-  timeline->add_option("claim", *id, "claim id")->required();
-  timeline->footer("Example:\n  baolian claim timeline 41d0…");
-  timeline->callback(
-      [id, &context] { show(context, context.call<v1::ShowTimeline>(*id, {}), print_timeline); });
+  add_command<v1::ShowTimeline>(*group, context,
+                                {"timeline", "What happened to a claim, with times",
+                                 "Example:\n  baolian claim timeline 41d0…"},
+                                print_timeline);
 }
 
 }  // namespace baolian::cli

@@ -5,6 +5,7 @@
 
 #include "cli/claims/bill_view.h"
 #include "cli/claims/desk_commands.h"
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/task_commands.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
@@ -137,35 +138,26 @@ void add_cancel_money_back(CLI::App& group, Context& context) {
 }
 
 void add_lower_payment(CLI::App& group, Context& context) {
-  auto* command =
-      group.add_subcommand("lower-payment", "Take an overpayment off a held bank order");
-  command->footer(
-      "An unpaid order is held if a correction shows that it is too high.\n"
-      "This lowers it by the overpayment and sends the rest; an order with no rest is cancelled.\n"
-      "A new decision lowers the payout. Repeating the command changes nothing.\n\nExample:\n"
-      "  baolian claim lower-payment 41d0…");
-  const auto id = add_required(*command, "claim", "claim id");
-  command->callback(
-      [id, &context] { show(context, context.call<v1::LowerPayment>(*id, {}), print_money_back); });
+  add_command<v1::LowerPayment>(
+      group, context,
+      {"lower-payment", "Take an overpayment off a held bank order",
+       "An unpaid order is held if a correction shows that it is too high.\n"
+       "This lowers it by the overpayment and sends the rest; an order with no rest is cancelled.\n"
+       "A new decision lowers the payout. Repeating the command changes nothing.\n\nExample:\n"
+       "  baolian claim lower-payment 41d0…"},
+      print_money_back);
 }
 
 void print_overpayments(const json& answer) {
-  constexpr auto kRight = input::Align::right;
-  const std::string currency = answer.value("currency", "CNY");
-  input::Table table({{"claim"},
-                      {"granted", kRight},
-                      {"paid", kRight},
-                      {"unpaid", kRight},
-                      {"overpaid", kRight},
-                      {"case"},
-                      {"reported by"}});
-  for (const json& one : answer["overpayments"]) {
-    table.add_row({text_at(one, "claim"), money_at(one, "granted_fen", currency),
-                   money_at(one, "paid_fen", currency), money_at(one, "unpaid_fen", currency),
-                   money_at(one, "overpayment_fen", currency), text_at(one, "kind"),
-                   text_at(one, "reporter_name")});
-  }
-  if (!answer["overpayments"].empty()) fmt::print("{}", table.text());
+  fmt::print("{}", member_table(answer, "overpayments",
+                                {{"claim", "claim"},
+                                 {"granted", "granted_fen"},
+                                 {"paid", "paid_fen"},
+                                 {"unpaid", "unpaid_fen"},
+                                 {"overpaid", "overpayment_fen"},
+                                 {"case", "kind"},
+                                 {"reported by", "reporter_name"}},
+                                ""));
   if (!answer.value("payouts_checked", true)) {
     fmt::print("the node has not checked all payouts yet, so overpayments may follow\n");
   } else if (answer["overpayments"].empty()) {

@@ -9,10 +9,12 @@
 #include <utility>
 
 #include "cli/claims/bill_view.h"
+#include "cli/runtime/route_command.h"
 #include "core/file.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "node/claims/insurer/desk/claims_api.h"
+#include "node/claims/insurer/desk/payments_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -286,15 +288,12 @@ void add_desk_commands(CLI::App& app, Context& context) {
   add_claim_options(*app.get_subcommand("claim"), context);
   add_correction_commands(*app.get_subcommand("claim"), context);
   add_mailing(*app.get_subcommand("letter"), context);
-  auto* send = app.get_subcommand("payment")->add_subcommand(
-      "send", "Send all open payments to the payment service now");
-  send->footer(
-      "The node repeats a refused payment by itself after a pause. This ends the "
-      "pause.\n\nExample:\n  baolian payment send");
-  send->callback([&context] {
-    show(context, context.post("/v1/payments/send", json::object()),
-         "payments sent: {sent:d}; 'payment list' shows the answers\n");
-  });
+  add_command<v1::SendPayments>(
+      *app.get_subcommand("payment"), context,
+      {"send", "Send all open payments to the payment service now",
+       "The node repeats a refused payment by itself after a pause. This ends the "
+       "pause.\n\nExample:\n  baolian payment send"},
+      "payments sent: {sent:d}; 'payment list' shows the answers\n");
 }
 
 }  // namespace baolian::cli

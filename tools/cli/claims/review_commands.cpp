@@ -12,6 +12,7 @@
 #include "cli/claims/bill_view.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/task_commands.h"
 #include "contracts/claims/decision_operations.h"
 #include "crypto/hash.h"
@@ -429,18 +430,15 @@ void add_ask_paper(CLI::App& group, Context& context) {
 }
 
 void add_to_person(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("to-person", "Take a claim from the program to your staff");
-  command->footer(
-      "For the insurer's adjusters, while a claim waits for a paper: you learned the answer by\n"
-      "telephone, or the paper will not come. Then decide with 'claim review'. The node opens the\n"
-      "bill, which is recorded.\n\n"
-      "Example:\n"
-      "  baolian claim to-person 41d0…");
-  const auto id = add_required(*command, "claim", "claim id");
-  command->callback([id, &context] {
-    show(context, context.call<v1::PassToPerson>(*id, {}),
-         "in review, certified at height {height:d}; decide with: baolian claim review {claim}\n");
-  });
+  add_command<v1::PassToPerson>(
+      group, context,
+      {"to-person", "Take a claim from the program to your staff",
+       "For the insurer's adjusters, while a claim waits for a paper: you learned the answer by\n"
+       "telephone, or the paper will not come. Then decide with 'claim review'. The node opens "
+       "the\nbill, which is recorded.\n\n"
+       "Example:\n"
+       "  baolian claim to-person 41d0…"},
+      "in review, certified at height {height:d}; decide with: baolian claim review {claim}\n");
 }
 
 /// nullopt for a case of another kind.
@@ -555,52 +553,46 @@ void add_cases(CLI::App& group, Context& context) {
   list->callback([limit, &context] { show(context, ask_cases(context, *limit), print_cases); });
 }
 
+void print_closed_case(const json& answer) {
+  print_filled(answer, "case of {claim} closed\n");
+  if (!answer.contains("same_person") && !answer.contains("closed")) {
+    fmt::print(
+        "kept money stays paid: later bills set it off only under a yearly deductible or a "
+        "benefit per year ('claim explain' says which part)\n");
+  }
+  if (!answer.value("same_person", true)) {
+    fmt::print(
+        "its letters stay held back; repeat this with --same-person if the stay is this "
+        "person's\n");
+  }
+}
+
 void add_close_case(CLI::App& group, Context& context) {
-  auto* close = group.add_subcommand("close-case", "End a case that no decision ends, with a note");
-  close->footer(
-      "'overpayment' ends by itself at 0. Close it if you will not ask the person for the money.\n"
-      "Later bills of the policy year still set it off.\n"
-      "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
-      "The next two cases are of protocol version 3. On version 4, run 'policy recompute'.\n\n"
-      "A payout that differs from the terms: settle the difference outside the network, then\n"
-      "close the case. No money moves. The difference of 'year_differs' then counts as settled,\n"
-      "and the case opens again if a later bill sets it off too. Tell later payers before you\n"
-      "collect an excess: they have deducted it.\n\n"
-      "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
-      "bills\n"
-      "of the policy year pay less only under a yearly deductible or a benefit per year, not "
-      "under\n"
-      "a daily benefit or a deductible per claim. If it comes back, use 'claim money-back'.\n"
-      "If the bank order is held, use 'claim lower-payment'.\n\n"
-      "A correction of a bill that was decided before protocol version 3: what was paid stays "
-      "paid.\n"
-      "Speak with the hospital, then close the case.\n"
-      "The letters of the claim are held back until you give --same-person.\n\n"
-      "Example:\n  baolian claim close-case 41d0… --case overpayment --reason 经批准不再追回");
-  const auto id = add_required(*close, "claim", "claim id");
-  const auto reason = add_required(*close, "--reason", "what came of it");
-  const auto is_same =
-      add_switch(*close, "--same-person", "the hospital confirms that the stay is this person's");
-  const auto in_full = add_switch(*close, "--pay-in-full", "send a held bank order unchanged");
-  const auto name = std::make_shared<std::string>();
-  close->add_option("--case", *name, "its name, such as year_differs, if the claim has several");
-  close->callback([id, reason, is_same, in_full, name, &context] {
-    const v1::CloseCase::In in{
-        .reason = *reason, .name = *name, .same_person = *is_same, .pay_in_full = *in_full};
-    show(context, context.call<v1::CloseCase>(*id, in), [](const json& answer) {
-      print_filled(answer, "case of {claim} closed\n");
-      if (!answer.contains("same_person") && !answer.contains("closed")) {
-        fmt::print(
-            "kept money stays paid: later bills set it off only under a yearly deductible or a "
-            "benefit per year ('claim explain' says which part)\n");
-      }
-      if (!answer.value("same_person", true)) {
-        fmt::print(
-            "its letters stay held back; repeat this with --same-person if the stay is this "
-            "person's\n");
-      }
-    });
-  });
+  add_command<v1::CloseCase>(
+      group, context,
+      {"close-case",
+       "End a case that no decision ends, with a note",
+       "'overpayment' ends by itself at 0. Close it if you will not ask the person for the money.\n"
+       "Later bills of the policy year still set it off.\n"
+       "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
+       "The next two cases are of protocol version 3. On version 4, run 'policy recompute'.\n\n"
+       "A payout that differs from the terms: settle the difference outside the network, then\n"
+       "close the case. No money moves. The difference of 'year_differs' then counts as settled,\n"
+       "and the case opens again if a later bill sets it off too. Tell later payers before you\n"
+       "collect an excess: they have deducted it.\n\n"
+       "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
+       "bills\n"
+       "of the policy year pay less only under a yearly deductible or a benefit per year, not "
+       "under\n"
+       "a daily benefit or a deductible per claim. If it comes back, use 'claim money-back'.\n"
+       "If the bank order is held, use 'claim lower-payment'.\n\n"
+       "A correction of a bill that was decided before protocol version 3: what was paid stays "
+       "paid.\n"
+       "Speak with the hospital, then close the case.\n"
+       "The letters of the claim are held back until you give --same-person.\n\n"
+       "Example:\n  baolian claim close-case 41d0… --case overpayment --reason 经批准不再追回",
+       {{"claim", "--reason", "--same-person", "--pay-in-full", "--case"}}},
+      print_closed_case);
 }
 
 void print_manual_reviews(const json& answer) {

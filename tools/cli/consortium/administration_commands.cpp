@@ -7,8 +7,10 @@
 
 #include "cli/insurance/figures_commands.h"
 #include "cli/persons/person_file.h"
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
 #include "net/http_target.h"
+#include "node/consortium/administration/administrator_api.h"
 #include "node/insurance/policies/policies_api.h"
 
 namespace baolian::cli {
@@ -217,10 +219,11 @@ void add_administration_commands(CLI::App& app, Context& context) {
 
   add_policy_list(*app.get_subcommand("policy"), context);
 
-  auto* backups = app.get_subcommand("node")->add_subcommand(
-      "backups", "The newest 1,000 backups and their checks");
-  backups->footer("Example:\n  baolian --profile hospital-a-system.json node backups");
-  backups->callback([&context] { show(context, context.get("/v1/backups"), print_backup_list); });
+  add_command<v1::ListBackups>(
+      *app.get_subcommand("node"), context,
+      {"backups", "The newest 1,000 backups and their checks",
+       "Example:\n  baolian --profile hospital-a-system.json node backups", kNoOptions},
+      print_backup_list);
 }
 
 }  // namespace baolian::cli

@@ -9,12 +9,14 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/signed_operation.h"
 #include "contracts/membership/membership.h"
 #include "formats/input/table.h"
 #include "ledger/json.h"
 #include "node/consortium/administration/attention.h"
 #include "node/consortium/administration/objections.h"
+#include "node/consortium/governance/governance_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -245,13 +247,13 @@ void add_network_card(CLI::App& app, Context& context) {
 
 void add_governance_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "gov", "Propose and vote on institutions, nodes and parameters");
-  auto* list = group->add_subcommand("list", "Proposals and their votes");
-  list->callback([&context] { show(context, context.get("/v1/governance"), print_proposals); });
+  add_command<v1::ShowGovernance>(*group, context, {"list", "Proposals and their votes"},
+                                  print_proposals);
   auto* show_one = group->add_subcommand("show", "What a proposal changes, in words");
   const auto id = add_required(*show_one, "proposal", "its id or the first digits of it");
   on_run(*show_one, context, [&context, id] { return show_proposal(context, *id); });
-  auto* nodes = group->add_subcommand("nodes", "Nodes, institutions and evaluators of the network");
-  nodes->callback([&context] { show(context, context.get("/v1/governance"), print_nodes); });
+  add_command<v1::ShowGovernance>(
+      *group, context, {"nodes", "Nodes, institutions and evaluators of the network"}, print_nodes);
   auto* parameters = group->add_subcommand(
       "parameters", "Present durations and limits, which 'gov propose --parameter' changes");
   parameters->callback([&context] {

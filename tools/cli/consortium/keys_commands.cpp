@@ -263,11 +263,8 @@ Result<json> show_keys_file(const std::string& path, const std::string& passphra
 
 void print_keys_file(const json& shown) {
   if (exact_text_at(shown, "file") == "keystore") {
-    input::Table table({{"entry"}, {"what it is for"}});
-    for (const json& entry : shown["entries"]) {
-      table.add_row({text_at(entry, "name"), text_at(entry, "what")});
-    }
-    fmt::print("{}", table.text());
+    fmt::print("{}",
+               member_table(shown, "entries", {{"entry", "name"}, {"what it is for", "what"}}));
     if (!shown["protected"].get<bool>()) {
       fmt::print("warning: made for tests: anyone who can read the file has these keys\n");
     }

@@ -5,8 +5,10 @@
 
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
 #include "node/consortium/administration/attention.h"
+#include "node/consortium/administration/status_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -153,19 +155,19 @@ void print_contradictions(const nlohmann::json& answer) {
 
 void add_node_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "node", "Look at the node of the profile");
-  auto* status = group->add_subcommand("status", "Height, view, peers, warnings");
-  status->footer(
-      "Example:\n  baolian --profile demo-network/profiles/bureau-auditor.json node status");
-  status->callback([&context] { show(context, context.get("/v1/status"), print_status); });
+  add_command<v1::ShowStatus>(
+      *group, context,
+      {"status", "Height, view, peers, warnings",
+       "Example:\n  baolian --profile demo-network/profiles/bureau-auditor.json node status"},
+      print_status);
   add_doctor_command(*group, context);
-  auto* contradictions =
-      group->add_subcommand("contradictions", "Validators that signed conflicting messages");
-  contradictions->footer(
-      "Bodies and signatures are in the --json answer; anyone with the genesis can check them.\n"
-      "Example:\n  baolian --profile demo-network/profiles/bureau-auditor.json --json node "
-      "contradictions");
-  contradictions->callback(
-      [&context] { show(context, context.get("/v1/contradictions"), print_contradictions); });
+  add_command<v1::ListContradictions>(
+      *group, context,
+      {"contradictions", "Validators that signed conflicting messages",
+       "Bodies and signatures are in the --json answer; anyone with the genesis can check them.\n"
+       "Example:\n  baolian --profile demo-network/profiles/bureau-auditor.json --json node "
+       "contradictions"},
+      print_contradictions);
 }
 
 }  // namespace baolian::cli

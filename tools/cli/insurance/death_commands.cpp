@@ -7,6 +7,7 @@
 
 #include "cli/persons/list_input.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "ledger/genesis.h"
 #include "node/insurance/deaths/deaths_api.h"
 #include "node/insurance/policies/list_confirmation.h"
@@ -141,13 +142,8 @@ void add_death_commands(CLI::App& app, Context& context) {
   enter.add_flag("--alive", options->are_alive, "these persons are alive: take their deaths back");
   add_list_options(enter, options->list, input::ListPurpose::deaths);
 
-  CLI::App& list = *group.add_subcommand("list", "Show the register");
-  list.footer("Example: baolian death list");
-  auto* page = add_action<v1::ListDeaths::In>(
-      list, context, [&context](const auto& in) { return context.call<v1::ListDeaths>(in); },
-      print_deaths);
-  list.add_option("--after", page->after, "as the page before names it");
-  list.add_option("--limit", page->limit, "rows; default 100");
+  add_command<v1::ListDeaths>(
+      group, context, {"list", "Show the register", "Example: baolian death list"}, print_deaths);
 }
 
 }  // namespace baolian::cli

@@ -8,8 +8,10 @@
 #include <cstdio>
 #include <thread>
 
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
 #include "net/http_target.h"
+#include "node/interfaces/console/console_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -148,12 +150,10 @@ void add_feed_commands(CLI::App& app, Context& context) {
   auto* from = add_action<std::string>(*overview, context, ask_overview, print_overview);
   overview->add_option("--from", *from, "day or time, at most 7 days ago; default: today");
 
-  auto* me = app.add_subcommand("whoami", "The profile's member and roles, as the chain has them");
-  me->footer("Example:\n  baolian whoami");
-  on_run(*me, context, [&context] {
-    show(context, context.get("/v1/me"), print_own_member);
-    return ok();
-  });
+  add_command<v1::ShowCaller>(app, context,
+                              {"whoami", "The profile's member and roles, as the chain has them",
+                               "Example:\n  baolian whoami"},
+                              print_own_member);
 }
 
 }  // namespace baolian::cli

@@ -8,8 +8,10 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "crypto/hash.h"
 #include "formats/input/table.h"
+#include "node/claims/access/consents_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -243,17 +245,16 @@ void print_form(const json& answer) {
 }
 
 void add_form(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("form", "The form that a consent's commitment is of");
-  command->footer(
-      "For a court: SHA-256 of \"salted\", salt and canonical form is the commitment on the\n"
-      "chain. The salt is such a hash too, of \"salted\", taker_salt and the key of the employee\n"
-      "who took the form down. Only a node that took the form down or attested it keeps it.\n"
-      "For a revocation, a withdrawal or a review give its commitment, which --json audit staff\n"
-      "shows.\n\nExample:\n"
-      "  baolian consent form 5f3c…");
-  const auto id = add_required(*command, "consent", "consent id");
-  command->callback(
-      [id, &context] { show(context, context.get("/v1/consents/" + *id + "/form"), print_form); });
+  add_command<v1::ShowConsentForm>(
+      group, context,
+      {"form", "The form that a consent's commitment is of",
+       "For a court: SHA-256 of \"salted\", salt and canonical form is the commitment on the\n"
+       "chain. The salt is such a hash too, of \"salted\", taker_salt and the key of the employee\n"
+       "who took the form down. Only a node that took the form down or attested it keeps it.\n"
+       "For a revocation, a withdrawal or a review give its commitment, which --json audit staff\n"
+       "shows.\n\nExample:\n"
+       "  baolian consent form 5f3c…"},
+      print_form);
 }
 
 Result<json> new_key(const KeyOptions& key) {

@@ -59,12 +59,9 @@ void print_notice_texts(const json& answer) {
 
 void print_waiting_notices(const json& answer) {
   if (!answer.contains("waiting")) return print_notice_texts(answer);
-  input::Table table({{"kind"}, {"person"}, {"waits since"}});
-  for (const json& one : answer.at("notices")) {
-    table.add_row(
-        {text_at(one, "kind"), text_at(one, "person"), table_time(number_at(one, "since_ms"))});
-  }
-  fmt::print("{}listed: {}; waiting in all: {}\n", table.text(), answer.at("notices").size(),
+  const std::string table = member_table(
+      answer, "notices", {{"kind", "kind"}, {"person", "person"}, {"waits since", "since_ms"}});
+  fmt::print("{}listed: {}; waiting in all: {}\n", table, answer.at("notices").size(),
              number_at(answer, "waiting"));
 }
 

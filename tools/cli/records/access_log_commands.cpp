@@ -362,17 +362,13 @@ void print_sent_visits(const json& answer) {
 }
 
 void print_log_check(const json& answer) {
-  input::Table table({{"line", input::Align::right},
-                      {"log number"},
-                      {"time (" + zone_text() + ")"},
-                      {"login"},
-                      {"kind"}});
-  for (const json& line : answer["lines"]) {
-    table.add_row({line["line"].dump(), text_at(line, "number"),
-                   table_time(number_at(line, "time_ms")), text_at(line, "login"),
-                   text_at(line, "kind")});
-  }
-  if (!answer["lines"].empty()) fmt::print("NOT REPORTED:\n{}", table.text());
+  const std::string table = member_table(answer, "lines",
+                                         {{"line", "line"},
+                                          {"log number", "number"},
+                                          {"time (" + zone_text() + ")", "time_ms"},
+                                          {"login", "login"},
+                                          {"kind", "kind"}});
+  if (!answer["lines"].empty()) fmt::print("NOT REPORTED:\n{}", table);
   print_filled(answer,
                "accesses compared: {compared:d}; not reported: {not_reported:d}; sent now: "
                "{sent:d}; only at the node: {only_at_node:d}\n");

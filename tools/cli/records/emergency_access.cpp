@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "cli/persons/person_file.h"
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
 #include "node/records/emergency/emergency_api.h"
 
@@ -107,15 +108,11 @@ void add_record_find_command(CLI::App& record_group, Context& context) {
 }
 
 void add_emergencies_command(CLI::App& audit_group, Context& context) {
-  using Count = node::v1::CountEmergencies;
-  auto* command =
-      audit_group.add_subcommand("emergencies", "Emergency accesses by hospital and doctor");
-  command->footer(
-      "At a bureau or regulator.\n\nExample:\n  baolian audit emergencies --month 2027-03");
-  auto* in = add_action<Count::In>(
-      *command, context, [&context](const Count::In& asked) { return context.call<Count>(asked); },
+  add_command<v1::CountEmergencies>(
+      audit_group, context,
+      {"emergencies", "Emergency accesses by hospital and doctor",
+       "At a bureau or regulator.\n\nExample:\n  baolian audit emergencies --month 2027-03"},
       print_emergency_counts);
-  command->add_option("--month", in->month, "such as 2027-03; default: the present one");
 }
 
 }  // namespace baolian::cli

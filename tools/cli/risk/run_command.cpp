@@ -2,8 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <CLI/CLI.hpp>
-
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
 #include "node/risk/staff_api.h"
 
@@ -26,11 +25,9 @@ void print_staff_run(const nlohmann::json& answer) {
 }  // namespace
 
 void add_risk_run_command(CLI::App& risk_group, Context& context) {
-  using Run = node::v1::RunRiskRules;
-  auto* command = risk_group.add_subcommand("run", "Run the hourly rules on staff at once");
-  command->footer("Example:\n  baolian risk run");
-  add_action<Run::In>(
-      *command, context, [&context](const Run::In& in) { return context.call<Run>(in); },
+  add_command<v1::RunRiskRules>(
+      risk_group, context,
+      {"run", "Run the hourly rules on staff at once", "Example:\n  baolian risk run"},
       print_staff_run);
 }
 

@@ -52,6 +52,16 @@ Result<fhir::FhirTime> read_time(std::string text) {
               "+08:00 at the end");
 }
 
+std::string member_cell(const nlohmann::json& row, const char* member,
+                        const std::string& currency) {
+  const auto found = row.find(member);
+  if (found == row.end() || found->is_null()) return "-";
+  const std::string_view name = member;
+  if (name.ends_with("_ms")) return table_time(number_at(row, member));
+  if (name.ends_with("_fen")) return money_at(row, member, currency);
+  return found->is_array() ? listed(*found, "-") : text_at(row, member);
+}
+
 }  // namespace
 
 void use_zone_of(const Context& context) { zone_source = &context; }
@@ -103,6 +113,32 @@ std::string listed(const nlohmann::json& texts, const char* none) {
 
 std::string money(std::uint64_t minor, const std::string& currency) {
   return fhir::format_money(minor, fhir::currency_minor_digits(currency), currency);
+}
+
+std::string member_table(const nlohmann::json& answer, const char* rows,
+                         const std::vector<MemberColumn>& columns, const char* none) {
+  const nlohmann::json& list = answer.at(rows);
+  if (list.empty() && none != nullptr) return none;
+  std::vector<input::Table::Column> headings;
+  for (const MemberColumn& column : columns) {
+    const std::string_view name = column.member;
+    const auto has_number = [&](const nlohmann::json& row) {
+      return row.contains(name) && row.at(name).is_number();
+    };
+    const bool is_right =
+        name.ends_with("_fen") ||
+        (!name.ends_with("_ms") && std::any_of(list.begin(), list.end(), has_number));
+    headings.push_back({column.heading, is_right ? input::Align::right : input::Align::left});
+  }
+  input::Table table(std::move(headings));
+  const std::string currency = answer.value("currency", "CNY");
+  for (const nlohmann::json& row : list) {
+    std::vector<std::string> cells;
+    cells.reserve(columns.size());
+    for (const MemberColumn& one : columns) cells.push_back(member_cell(row, one.member, currency));
+    table.add_row(std::move(cells));
+  }
+  return table.text();
 }
 
 void print_filled(const nlohmann::json& object, std::string_view text) {

@@ -59,6 +59,17 @@ std::string signed_money(std::int64_t minor, const std::string& currency);
 std::int64_t signed_number_at(const nlohmann::json& object, const char* name);
 /// Its signed_money(); "-" if it is no number.
 std::string money_at(const nlohmann::json& object, const char* name, const std::string& currency);
+
+struct MemberColumn {
+  std::string heading;
+  const char* member;
+};
+/// The table of the list `rows` in an answer; `none` if it is given and the list is empty. A member
+/// `*_ms` is a table_time(), `*_fen` is money in the answer's currency, and a list is listed().
+/// Money and numbers are aligned right.
+std::string member_table(const nlohmann::json& answer, const char* rows,
+                         const std::vector<MemberColumn>& columns, const char* none = nullptr);
+
 /// Prints a text with members of `object` in it: "{name}" is text_at(), "{name:d}" is number_at()
 /// and "{name:time}" is the iso_time() of that number.
 void print_filled(const nlohmann::json& object, std::string_view text);

@@ -92,7 +92,8 @@ ForPeople::ForPeople(const char* text)
 
 CLI::App& add_route_command(CLI::App& group, Context& context, const CommandText& text,
                             const v1::Route& route, const v1::Inputs& inputs, ForPeople people) {
-  CLI::App& command = *group.add_subcommand(text.name, text.summary)->footer(text.footer);
+  CLI::App& command = *group.add_subcommand(text.name, text.summary);
+  if (text.footer != nullptr) command.footer(text.footer);
   const auto typed = std::make_shared<json>(json::object());
   const auto add = [&](const std::string& name, const v1::Input& input) {
     add_input_option(command, name, input, (*typed)[std::string(input.field.name)]);

@@ -1,7 +1,7 @@
 /// A command that is one request. The route's declaration gives the types, limits and help of its
 /// options:
 ///
-///   add_command<v1::ListInbox>(group, context, {"list", "Each message", "Example: ..."}, print_inbox);
+///   add_command<v1::ListDeaths>(group, context, {"list", "Show the register"}, print_deaths);
 #pragma once
 
 #include "cli/runtime/commands.h"
@@ -12,12 +12,14 @@ namespace baolian::cli {
 struct CommandText {
   const char* name;
   const char* summary;
-  const char* footer;
+  const char* footer = nullptr;
   /// The command's options, such as "claim", "--in-review", or "--route=routes" for an input of
   /// another name. Without this list, each input of the path is an argument, and each other one is
   /// an option.
   std::optional<std::vector<std::string_view>> options = {};
 };
+
+inline const std::vector<std::string_view> kNoOptions;
 
 /// What a person sees of an answer: a function of it, or a text for print_filled().
 struct ForPeople {

@@ -4,8 +4,10 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/table_options.h"
 #include "node/runtime/senders/senders.h"
+#include "node/runtime/senders/senders_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -105,20 +107,20 @@ void add_sender_commands(CLI::App& app, Context& context) {
       "or log (access logs and visits)");
   save.add_option("--member", options->member, "whose files are this sender's by default");
 
-  CLI::App& list = *group.add_subcommand("list", "The senders and their options");
-  list.footer("Example: baolian sender list");
-  add_action<v1::ListSenders::In>(
-      list, context, [&context](const auto& in) { return context.call<v1::ListSenders>(in); },
+  add_command<v1::ListSenders>(
+      group, context,
+      {"list", "The senders and their options", "Example: baolian sender list", kNoOptions},
       print_senders);
 
-  CLI::App& remove = *group.add_subcommand("remove", "Forget the options of a sender");
-  remove.footer("Example: baolian sender remove bank");
-  auto* removed = add_action<v1::RemoveSender::In>(
-      remove, context, [&context](const auto& in) { return context.call<v1::RemoveSender>(in); },
+  add_command<v1::RemoveSender>(
+      group, context,
+      {"remove",
+       "Forget the options of a sender",
+       "Example: baolian sender remove bank",
+       {{"name"}}},
       [](const json& done) {
         fmt::print("{}\n", done.at("removed") == true ? "removed" : "there is no such sender");
       });
-  remove.add_option("name", removed->name, "of the sender")->required();
 }
 
 }  // namespace baolian::cli
