@@ -12,7 +12,7 @@ namespace baolian::cases {
 
 template <typename T>
 T need(Result<T> value) {
-  if (!value) throw std::runtime_error(value.error().context);
+  if (!value) throw std::runtime_error(std::move(value).error().context);
   if constexpr (!std::is_void_v<T>) return *std::move(value);
 }
 

@@ -139,6 +139,7 @@ class GrantAudit {
     for (const auto& [number, bill] : bills) {
       std::vector<contracts::EarlierPayer> earlier;
       std::vector<contracts::InvoiceBalance> left;
+      left.reserve(bill->payload.openings.balances.size());
       for (const Opening& open : bill->payload.openings.balances) left.push_back({open.amount});
       for (const auto& [id, claim] : claims::payers_of(state_, bill->encounter)) {
         auto input = world.decision_input(insurer_of(claim), sums[claim.policy], bill->payload);

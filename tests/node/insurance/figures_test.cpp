@@ -51,7 +51,8 @@ TEST_CASE("the rows of any day are such as the chain takes", "[figures]") {
       for (const PersonRow& row : rows) sum += row.persons;
       CHECK(sum == counted);
       const auto is_large = [](const PersonRow& row) { return row.persons >= 10; };
-      CHECK((std::ranges::all_of(rows, is_large) || rows == Rows{{"other", "other", counted}}));
+      const Rows merged = {{"other", "other", counted}};
+      CHECK((std::ranges::all_of(rows, is_large) || rows == merged));
       const Bytes stored = encode(contracts::ProductPersons{{}, 1, 0, {}, rows});
       CHECK(stored.size() < ledger::kStateValueBytesMax);
       CHECK(decode<contracts::ProductPersons>(stored).has_value());

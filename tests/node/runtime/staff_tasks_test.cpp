@@ -162,6 +162,7 @@ TEST_CASE("clerks who answer one task at once have one effect", "[node][tasks]")
   const auto choice_of = [](std::size_t clerk) { return clerk % 2 == 0 ? "keep" : "discard"; };
   std::vector<json> answers(kClerks);
   std::vector<std::thread> clerks;
+  clerks.reserve(kClerks);
   for (std::size_t i = 0; i < kClerks; ++i) {
     clerks.emplace_back([&, i] {
       if (const auto given = desk.answer(shown, choice_of(i), i + 1)) answers[i] = *given;

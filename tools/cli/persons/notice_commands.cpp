@@ -41,7 +41,7 @@ std::vector<Hash> notice_ids(const json& answer) {
 Result<json> waiting_notices(Context& context, const NoticeOptions& options) {
   if (!options.names_person()) {
     v1::ListNotices::In page{.limit = options.limit};
-    if (!options.kind.empty()) page.kind = *enum_from_name<node::NoticeKind>(options.kind);
+    if (!options.kind.empty()) page.kind = enum_from_name<node::NoticeKind>(options.kind);
     return context.call<v1::ListNotices>(page);
   }
   v1::ReadNotices::In in;

@@ -11,6 +11,7 @@ using nlohmann::json;
 
 /// Stricter than JSON Schema: a member that is not declared is a misfit. The document does not say
 /// so, because clients must accept the new members of later nodes.
+// NOLINTBEGIN(misc-no-recursion): as deep as the declared type
 struct MisfitSearch {
   const json& by_name;
   std::set<std::string> found = {};
@@ -62,6 +63,7 @@ struct MisfitSearch {
     }
   }
 };
+// NOLINTEND(misc-no-recursion)
 
 }  // namespace
 

@@ -12,6 +12,7 @@ void put_member(nlohmann::json& object, std::string_view name, nlohmann::json va
 
 const nlohmann::json& member_or_null(const nlohmann::json& object, std::string_view name) {
   static const nlohmann::json kNull;
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): each result is a part of `object`
   if (name.empty()) return object;
   const auto found = object.find(name);
   return found == object.end() ? kNull : *found;

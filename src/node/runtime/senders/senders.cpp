@@ -215,10 +215,10 @@ Result<std::vector<std::string>> heading_of_sample(const input::OpenTable& file,
 }
 
 std::vector<ApiRoute> sender_routes() {
-  const auto locks = std::make_shared<KeyLocks<Hash>>();
-  const auto alone = [locks](auto change) {
-    return [locks, change](const ApiCall& call, const auto& in) {
-      const auto locked = locks->lock({Hash{}});
+  static KeyLocks<Hash> locks;
+  const auto alone = [](auto change) {
+    return [change](const ApiCall& call, const auto& in) {
+      const auto locked = locks.lock({Hash{}});
       return change(call, in);
     };
   };
