@@ -123,6 +123,7 @@ def chain_time_ahead_during_a_renewal(net):
     with unittest.mock.patch.dict(os.environ):
         shifted_clock.install(net.programs, net.root).move(86400)
         net.start()
+        net.wait_confirmed()
         config = config_of(net, LEFT[0])
         renew = (f"{LEFT[0]}-security", "gov", "renew-node", "--config", config)
         net.cli(*renew)

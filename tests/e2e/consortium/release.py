@@ -9,6 +9,7 @@ import json
 import pathlib
 import shutil
 import sys
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from consortium import stored_work
@@ -68,12 +69,14 @@ def recompute_payouts(net):
         check(result["holds"] and result["decisions"], f"claim {claim}: {result}")
 
 
-def same_answers(net, answers):
+def same_answers(net, answers, within_s=0):
     for one in answers:
         if sums := one["answer"].get("accumulators"):  # the replay of a year has no sums of what engine 4 granted
             sums[:] = [each for each in sums if not each["id"] & 0x4000]
         one["answer"].pop("receipt_tag", None)  # it names the journal's last entry now
-        found = as_far_as_known(net.cli(one["profile"], *one["command"]), one["answer"])
+        deadline = time.monotonic() + within_s
+        while (found := as_far_as_known(net.cli(one["profile"], *one["command"]), one["answer"])) != one["answer"] and time.monotonic() < deadline:
+            time.sleep(0.5)
         check(found == one["answer"], f"{one['command']} answers {found}, it was {one['answer']}")
 
 
@@ -239,7 +242,8 @@ def test(make, options):
     if (version := stored_networks.protocol_version(net)) < 4:
         refuse_discharge(net, bundle)
     upgrade(net, version, options.kills)
-    same_answers(net, [one for one in answers if one["command"][0] == "counter"])  # a split needs version 4
+    # A split needs version 4. It is incomplete while an insurer decides a recomputed year again.
+    same_answers(net, [one for one in answers if one["command"][0] == "counter"], within_s=60)
     end_open_claims(net)
     pay_no_order_twice(net, before, known)
     check_journals(net)

@@ -63,8 +63,8 @@ TEST_CASE("api: a star in a path stands for exactly one segment", "[node][api]")
 TEST_CASE("api: a member of the wrong kind is named", "[node][api]") {
   CHECK(refusal(kRead, post(R"({"purpose":5})")) == "'purpose' must be a text");
   CHECK(refusal(kRead, post(R"({"purpose":null})")) == "'purpose' must be a text");
-  CHECK(refusal(kRead, post(R"({"version":-1})")) == "'version' must be a whole number");
-  CHECK(refusal(kRead, post(R"({"version":1.5})")) == "'version' must be a whole number");
+  CHECK(refusal(kRead, post(R"({"version":-1})")) == "'version' must be a whole number from 1 on");
+  CHECK(refusal(kRead, post(R"({"version":1.5})")) == "'version' must be a whole number from 1 on");
   CHECK(refusal(kConsent, post(R"({"attest":"yes"})")) == "'attest' must be true or false");
   CHECK(refusal(kConsent, post(R"({"purposes":["TREAT",1]})")) ==
         "'purposes' must be a list of texts");
