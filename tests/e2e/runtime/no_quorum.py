@@ -89,7 +89,7 @@ def test(make, options):
             status, body = net.post("hospital-a-doctor", "/v1/records", record(number, request))
         network.check(status == 200 and body["request_id"] == request, f"certified after all: {status} {body}")
     status, body = net.post("hospital-a-doctor", "/v1/consents",
-                            {"person": {"value": PERSON}, "grantee": "00" * 16, "purposes": ["HPAYMT"], "classes": ["bill"]})
+                            {"person": {"value": PERSON}, "grantee": "00" * 32, "purposes": ["HPAYMT"], "classes": ["bill"]})
     network.check(status >= 400 and len(body["request_id"]) == 32, f"an id that the node made up: {status} {body}")
     keep_order_across_restart(net)
     net.equal_roots()
