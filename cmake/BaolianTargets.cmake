@@ -7,8 +7,8 @@ add_library(baolian_options INTERFACE)
 target_compile_options(baolian_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wnon-virtual-dtor -Wold-style-cast
   -Woverloaded-virtual -Wimplicit-fallthrough
-  # Clang does not count what a template may use of a type.
-  $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-const-variable -Wno-unused-function>
+  # Clang does not count `this` in a fold over no fields, nor what a template may use of a type.
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-lambda-capture -Wno-unused-const-variable -Wno-unused-function>
   $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>  # __COUNTER__ in the macros of Catch2
   $<$<CXX_COMPILER_ID:Clang>:-Werror=thread-safety>  # core/mutex.h
   # GCC takes the empty alternatives of std::variant and std::optional for values that are read.

@@ -10,6 +10,9 @@ foreach(library libstdc++.so.6 libgcc_s.so.1)
   execute_process(COMMAND g++ -print-file-name=${library} OUTPUT_VARIABLE file OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
   file(REAL_PATH ${file} file)
   install(FILES ${file} DESTINATION lib/baolian RENAME ${library})
+  install(CODE "
+    execute_process(COMMAND \"${CMAKE_STRIP}\" --strip-unneeded \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/lib/baolian/${library}\"
+                    COMMAND_ERROR_IS_FATAL ANY)")
 endforeach()
 
 # The programs know their commands and options best, so their manuals are made from their --help.
