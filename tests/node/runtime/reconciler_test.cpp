@@ -126,7 +126,7 @@ TEST_CASE("a node that connects in a loop cannot spin a controller", "[reconcile
 }
 
 TEST_CASE("threads keep to phase and concurrency, and share no key", "[reconciler]") {
-  const std::size_t concurrency = GENERATE(kEventLoop, std::size_t{3});
+  const std::size_t concurrency = GENERATE(as<std::size_t>{}, kEventLoop, 3U);
   constexpr std::uint32_t kKeys = 8;
   constexpr int kRounds = 200;
   std::array<int, kKeys> rounds{};  // unguarded, so that TSan sees a shared key
