@@ -13,7 +13,7 @@ add_test(NAME payouts_histories COMMAND ${play} --engine --quiet --histories 150
 add_test(NAME payouts_receipts COMMAND ${play} --engine --quiet --seeds 3540 6863 7056 8085 9354 10296 16034 17648 18613 18623)
 add_test(NAME payouts_orders COMMAND ${play} --engine --quiet --histories 400 --orders 3)
 add_test(NAME e2e_payouts_cases COMMAND ${play} --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json
-         --only late-1 year-4 receipt-1 cover-4)
+         --only late-1 year-4 receipt-1 cover-3 cover-4)
 add_test(NAME e2e_payouts_region COMMAND ${play} --region --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json
          --only late-1 year-4 receipt-1)
 add_test(NAME e2e_payouts_orders COMMAND ${play} --seed 31 --histories 2 --orders 2)

@@ -29,6 +29,7 @@ QUIET_S = 0.4  # nodes that have work change the chain sooner
 LAST_QUIET_S = 2.0
 ASKS_AGAIN_S = 310  # within which an insurer asks a hospital for available money
 KILL_CHANCE = 0.3
+HEIR = "999999198001010011"
 
 
 def party(case: Case, step: Json) -> str:
@@ -55,6 +56,7 @@ class Person:
         self.audit_step = 1  # 1: every claim is audited at the end
         self.today = date.min
         self.policies: dict[str, str] = {}
+        self.without_heir: set[str] = set()  # policies that a death has ended
         self.stays: dict[str, Stay] = {}
         self.splits: dict[str, Json] = {}
         self.decisions: dict[str, int] = {}  # by claim
@@ -114,6 +116,8 @@ class Person:
     def end(self, step: Json) -> None:
         net, registrar = self.city.net, f"{self.node(step['policy'])}-registrar"
         reason = "death" if step["last_day"] < self.today.isoformat() else "request"  # no other one ends cover in the past
+        if reason == "death":
+            self.without_heir.add(step["policy"])
         file = net.root / f"end-{next(self.site.numbers)}.json"
         net.cli(registrar, "policy", "end", self.policies[step["policy"]], "--reason", reason, "--last-day", step["last_day"], "--form", "F-1", "--output", file)
         net.cli("bureau-officer", "policy", "approve", file)
@@ -246,8 +250,20 @@ class Person:
             return expected
         return read()
 
+    def name_heir(self, policy: str, claim: str) -> None:
+        """If an order of the claim waits for one."""
+        node, net = self.node(policy), self.city.net
+        orders = self.city.ask(f"{node}-adjuster", "/v1/payments")["payments"] if policy in self.without_heir else []
+        if any(one["claim"] == claim and one.get("held") == "payee_dead" for one in orders):
+            self.without_heir.remove(policy)
+            file = net.root / f"heir-{next(self.site.numbers)}.txt"
+            file.write_text(HEIR + "\n", encoding="utf-8")
+            for member in ("registrar", "adjuster"):
+                net.cli(f"{node}-{member}", "policy", "payee", self.policies[policy], "--person-file", file, "--form", "H-1")
+
     def by_bank(self, policy: str, claim: str) -> int:
         """What the insurer's journal shows as moved."""
+        self.name_heir(policy, claim)
         entries = self.city.ask(f"{self.node(policy)}-adjuster", f"/v1/journal?claim={claim}")["entries"]
         check(balance(entries, "payee") == -balance(entries, "bank", "test_bank"), f"the journal of {policy} does not balance: {entries}")
         return -balance(entries, "payee")
