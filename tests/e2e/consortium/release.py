@@ -4,12 +4,12 @@ Then its open claims end, nothing is paid twice, and a new claim is paid.
 
 --release NAME names a folder of tests/golden, or with --shared 1 of the shared test data. --kills 1 kills nodes during their migrations, and at each step of the upgrade."""
 
+import contextlib
 import datetime
 import json
 import pathlib
 import shutil
 import sys
-import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from consortium import stored_work
@@ -74,9 +74,13 @@ def same_answers(net, answers, within_s=0):
         if sums := one["answer"].get("accumulators"):  # the replay of a year has no sums of what engine 4 granted
             sums[:] = [each for each in sums if not each["id"] & 0x4000]
         one["answer"].pop("receipt_tag", None)  # it names the journal's last entry now
-        deadline = time.monotonic() + within_s
-        while (found := as_far_as_known(net.cli(one["profile"], *one["command"]), one["answer"])) != one["answer"] and time.monotonic() < deadline:
-            time.sleep(0.5)
+
+        def ask(one=one):
+            return as_far_as_known(net.cli(one["profile"], *one["command"]), one["answer"])
+
+        with contextlib.suppress(network.Failed):  # the check below shows the difference
+            wait_for("the same answer", within_s, lambda one=one: ask() == one["answer"])
+        found = ask()
         check(found == one["answer"], f"{one['command']} answers {found}, it was {one['answer']}")
 
 

@@ -23,7 +23,7 @@ RECORD(PublishedVersion,
     (Hash, content, "hash of the terms; zeros = none"),
     (TimeMs, published_ms, "block time"),
     (std::vector<contracts::PremiumSource>, premium_sources, "how premiums may be paid"),
-    (std::vector<NamedSharer>, sharers, "who signed; the publisher bears the rest"),
+    (std::vector<NamedSharer>, sharers, "co-insurers; the lead insurer pays the rest"),
     (bool, sharers_differ, "the terms name other shares than those that were signed"));
 
 RECORD(PublishedProduct,

@@ -67,7 +67,7 @@ struct Enrol {
       .method = "POST",
       .path = "/v1/policies",
       /// If a person already has the product for some of these days, the node answers
-      /// `already_exists` and enrols nobody, unless `skip_enrolled` or `refuse_lines` is set. With
+      /// `already_exists` and stores nothing, unless `skip_enrolled` or `refuse_lines` is set. With
       /// `refuse_lines`, the node makes the request id from the lines. A product without classes
       /// has `adult` and `minor`, whose ages count only with `refuse_lines`. The source
       /// `lineal_account` needs `payer`. The node writes the policies first, and then asks the

@@ -72,7 +72,7 @@ struct ShowRegistration {
       (Hash, content, "hash of the terms"),
       (contracts::BothLanguages, name, "of the product"),
       (std::string, terms, "the text of the product's file"),
-      (std::vector<Sharer>, sharers, "who must sign; the lead insurer bears the rest"),
+      (std::vector<Sharer>, sharers, "co-insurers, who must sign; the lead pays the rest"),
       (std::optional<std::uint32_t>, own_share, "of this institution; null for the lead insurer"),
       (bool, may_sign, "the caller may sign for a sharer"),
       (std::string, registration_base64, "the content of the operation"),

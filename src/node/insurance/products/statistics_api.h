@@ -41,7 +41,7 @@ RECORD(SharedPart,
     (InstitutionId, institution, "an insurer"),
     (std::string, name, "its name"),
     (std::uint32_t, share, "parts per million"),
-    (std::uint64_t, amount_fen, "what it bears"));
+    (std::uint64_t, amount_fen, "what it pays"));
 
 RECORD(MonthPayouts,
     (std::string, month, "such as 2027-01"),

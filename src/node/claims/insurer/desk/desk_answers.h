@@ -260,7 +260,7 @@ RECORD(CasePayout,
     (Inline<VersionPayout>, amounts, ""),
     (std::uint64_t, paid_before_fen, "in the policy year"),
     (std::vector<NamedPayoutLine>, lines, "by liability"),
-    (std::vector<BillShare>, shares, "who bears the bill; only if payable on its newest version"),
+    (std::vector<BillShare>, shares, "who pays which part of the newest bill, if it is payable"),
     (std::vector<std::uint16_t>, item_liabilities, "one for each item; likewise"));
 
 RECORD(DecisionPreview,
