@@ -58,6 +58,7 @@ include(PrecompiledHeaders)
 
 # The order is the layering: a folder links only what stands above it (docs/dev/architecture.md).
 add_subdirectory(src/core)
+add_subdirectory(src/messages)
 add_subdirectory(src/crypto)
 add_subdirectory(src/consensus)
 add_subdirectory(src/ledger)

@@ -13,6 +13,7 @@ file(RELATIVE_PATH build_folder ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
 target_compile_definitions(baolian_test_support PUBLIC BAOLIAN_SOURCE_DIR="." BAOLIAN_BINARY_DIR="./${build_folder}")
 
 add_subdirectory(core)
+add_subdirectory(messages)
 add_subdirectory(crypto)
 add_subdirectory(consensus)
 add_subdirectory(ledger)

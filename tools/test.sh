@@ -23,7 +23,7 @@ case $#:${1-} in
 esac
 
 unit_tests=(baolian_{consensus,raft,contracts,adjudication,claims,duplicates}_test baolian_consensus_scenarios)
-lint=(lint_{tidy,format,citations,manual,python} console_{types,lint,test})
+lint=(lint_{tidy,format,citations,manual,messages,python} console_{types,lint,test})
 stories=(e2e_{demo,counter,claims_desk,evidence,kill_one,signatures})
 main_tests="^($(IFS='|' && echo "${unit_tests[*]}|sim_seeds_.*|${lint[*]}|${stories[*]}"))\$"
 log=build/tests.log

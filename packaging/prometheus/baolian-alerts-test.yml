@@ -172,7 +172,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
-              summary: "Too few evaluators give a pseudonyms: no discharge is reported."
+              summary: "Too few key holders give a pseudonyms: no discharge is reported."
               what_to_do: "Run baolian node doctor: it names the evaluators and the reasons."
       - {eval_time: 48m, alertname: BaolianNotReady}  # the missing evaluators say enough
       - eval_time: 65m

@@ -41,7 +41,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Too few evaluators give {{ $labels.instance }} pseudonyms: no discharge is reported."
+          summary: "Too few key holders give {{ $labels.instance }} pseudonyms: no discharge is reported."
           what_to_do: "Run baolian node doctor: it names the evaluators and the reasons."
 
       - alert: BaolianEvaluatorLost

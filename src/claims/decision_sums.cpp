@@ -77,7 +77,7 @@ Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBef
     return fail(Errc::limit_exceeded,
                 "the decision moves more than " +
                     std::to_string(contracts::kSettledAccumulatorsMax) +
-                    " sums of the policy year; enter expenses for fewer liabilities");
+                    " sums of the policy year; enter expenses for fewer coverages");
   }
   SumsAfter out;
   out.total = before.total.opening;

@@ -190,7 +190,7 @@ Result<DecisionInput> DiagnosisChoice::ruled(DecisionInput input) const {
   } else if (!enter_expenses(input, wanted)) {
     return fail(Errc::bad_argument,
                 "the payout for this diagnosis cannot be entered as expenses; decide without the "
-                "choice, and enter the expense of each liability");
+                "choice, and enter the expense of each coverage");
   }
   return input;
 }

@@ -21,4 +21,7 @@ nlohmann::json details_of(std::string_view message);
 /// The text of the message's cause, or else that of its code. Empty if neither is known.
 std::string in_chinese(std::string_view code, std::string_view message);
 
+/// For what the parser of a command line says.
+std::string usage_in_chinese(std::string_view message);
+
 }  // namespace baolian::messages

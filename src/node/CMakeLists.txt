@@ -10,7 +10,7 @@ set_source_files_properties(runtime/base/version.cpp PROPERTIES COMPILE_DEFINITI
 baolian_library(node
   PUBLIC baolian::core baolian::crypto baolian::consensus baolian::ledger baolian::contracts
          baolian::net baolian::vault baolian::fhir baolian::attestation baolian::claims baolian::replica baolian::adjudication
-         baolian::risk baolian::input baolian::access_log
+         baolian::risk baolian::input baolian::access_log baolian::messages
   PRIVATE nlohmann_json::nlohmann_json tomlplusplus::tomlplusplus spdlog::spdlog fmt::fmt
           Threads::Threads)
 baolian_light_optimization(baolian_node)

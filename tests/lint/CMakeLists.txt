@@ -11,6 +11,8 @@ set_tests_properties(lint_citations PROPERTIES LABELS script TIMEOUT 60)
 
 add_test(NAME lint_manual COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/manual.py)
 set_tests_properties(lint_manual PROPERTIES LABELS script TIMEOUT 60)
+add_test(NAME lint_messages COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/messages.py)
+set_tests_properties(lint_messages PROPERTIES LABELS script TIMEOUT 120)
 add_test(NAME lint_python COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/python.sh)
 set_tests_properties(lint_python PROPERTIES LABELS script TIMEOUT 120 SKIP_RETURN_CODE 77)
 add_test(NAME lint_clang_tidy COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/clang_tidy.py ${CMAKE_BINARY_DIR})

@@ -56,8 +56,8 @@ def main() -> int:
     causes = [(name, json.loads(f"[{line}]")[0]) for name, text in catalogue.items() for line in re.findall(r"(?m)^CAUSE\((.*)\)$", text)]
     literals = "\n".join(text_of(token) for source in sources.values() for token in TOKEN.findall(source) if is_text(token))
     findings = [f"{name}: no message has {pattern!r}" for name, pattern in causes
-                if not name.endswith("_options.def") and not all(piece in literals for piece in pieces_of(pattern))]
-    patterns = [pieces_of(pattern) for name, pattern in causes if not name.endswith("remarks.def")]
+                if not name.endswith("usage.def") and not all(piece in literals for piece in pieces_of(pattern))]
+    patterns = [pieces_of(pattern) for name, pattern in causes if "/causes_" in name]
     makers = {name for source in sources.values() for name in re.findall(r"(?m)^\s*(?:inline |static )?Error (\w+)\(", source)}
     for name, source in sources.items():
         if name.startswith(tuple(sys.argv[1:]) or FOLDERS):

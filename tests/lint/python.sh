@@ -10,5 +10,5 @@ fi
 untyped='^(bench/(flame_graph|large_files)|tools/(coverage_table|pick_corpus|demo/.*))\.py$'
 mapfile -t all < <(find bench examples tests tools -name '*.py' | sort)
 pyflakes3 "${all[@]}"
-mapfile -t typed < <(find bench examples tools tests/settlement tests/lint/clang_tidy.py tests/e2e/{,*/}settlement_*.py -name '*.py' | grep -v -E "$untyped" | sort)
+mapfile -t typed < <(find bench examples tools tests/settlement tests/lint/{clang_tidy,messages}.py tests/e2e/{,*/}settlement_*.py -name '*.py' | grep -v -E "$untyped" | sort)
 mypy --disallow-untyped-defs --follow-imports=silent --ignore-missing-imports --cache-dir=/dev/null "${typed[@]}"

@@ -12,6 +12,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # Folder -> folders whose headers it may include, besides its own.
 LAYERS = {
     "core": [],
+    "messages": ["core"],
     "crypto": ["core"],
     "consensus": ["core", "crypto"],
     "ledger": ["core", "crypto"],
@@ -26,7 +27,7 @@ LAYERS = {
     "input": ["core", "ledger", "contracts", "vault", "fhir", "risk"],
     "access_log": ["core", "crypto", "contracts", "fhir", "input"],
     "node": ["core", "crypto", "consensus", "ledger", "contracts", "net", "vault", "replica", "fhir", "attestation", "claims", "risk", "input",
-             "access_log"],
+             "access_log", "messages"],
     "sim": ["core", "crypto", "consensus", "ledger", "contracts", "vault", "replica", "attestation", "claims"],
 }
 
@@ -66,7 +67,7 @@ LIBRARIES = {
     "boost/preprocessor/": ["node"],
     "boost/beast": ["net"],
     "boost/asio": ["net", "tools"],  # tools: the bench makes connections slow
-    "nlohmann/": ["ledger", "replica", "fhir", "input", "node", "tools"],
+    "nlohmann/": ["messages", "ledger", "replica", "fhir", "input", "node", "tools"],
     "CLI/": ["tools"],
     "toml++/": ["node"],
     "spdlog/": ["replica", "node"],

@@ -25,6 +25,7 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/completion.h"
 #include "cli/runtime/help.h"
+#include "cli/runtime/language.h"
 #include "cli/runtime/output.h"
 #include "cli/runtime/removed_names.h"
 #include "cli/runtime/sender_commands.h"
@@ -33,6 +34,7 @@
 #include "cli/runtime/terminal.h"
 #include "crypto/random.h"
 #include "ledger/evidence/evidence_file.h"
+#include "messages/catalogue.h"
 #include "node/runtime/base/version.h"
 #include "protect_process.h"
 
@@ -95,6 +97,9 @@ int end_parsing(const CLI::App& app, baolian::cli::Context& context, const CLI::
     context.failed(baolian::fail(baolian::Errc::bad_argument, *removed));
   } else if (const auto unknown = baolian::cli::advice_on_unknown_word(app, context, arguments)) {
     std::fprintf(stderr, "%s\n", unknown->c_str());
+  } else if (error.get_exit_code() != 0 && baolian::cli::is_chinese() && !context.json) {
+    std::fprintf(stderr, "%s\n  %s\n", baolian::messages::usage_in_chinese(error.what()).c_str(),
+                 error.what());
   } else if (app.exit(error) == 0) {
     return 0;
   }

@@ -281,7 +281,7 @@ def self_pay_part(scene: Scene) -> None:
     payer, = scene.city.ask(f"{A}-registrar", "/v1/counter/preview", stay.bundle)["payers"]
     check(payer["state"] == "person_decides" and "class C" in payer["reason"], payer)
     doubt, = stay.stopped("a class B item with a self-pay part")["doubts"]
-    check(doubt["code"] == "self_pay_part" and all(part in doubt["text_en"] for part in ("4,500.00", "20,000.00 CNY for liability 1")), doubt)
+    check(doubt["code"] == "self_pay_part" and all(part in doubt["text_en"] for part in ("4,500.00", "20,000.00 CNY for coverage 1")), doubt)
     reported, = scene.city.ask(f"{A}-registrar", "/v1/discharges", stay.bundle)["discharges"]
     check(reported["problems"] == ["self_pay_part 1"], reported)
     check(codes(stay.review("--preview")) == ["self_pay_part"], "who accepts the bill as it is, is told")

@@ -46,7 +46,7 @@ def unclear_return(city: City) -> None:
     """The product pays 20 % of class C from 6,000, and 80 % from 20,000."""
     claim = in_review(city, stay(0, [item("drug", 30000), item("beauty", 10000)], [item("bed", 20000, "A"), item("drug", -5000)]))
     refusal = doubts(city, claim, "--refuse-item=2=cosmetic")
-    check("pays 6,800.00" in refusal and "25,000.00 CNY for liability 1" in refusal, refusal)
+    check("pays 6,800.00" in refusal and "25,000.00 CNY for coverage 1" in refusal, refusal)
     check(review(city, claim, "--refuse-item=2=cosmetic", "--expense=1=25000.00")["granted_fen"] == 680000, "the return is deducted")
 
 

@@ -110,7 +110,7 @@ def employees(net, claims):
 
 def evaluators(net):
     a, b, x, bureau = (net.institution(name) for name in ("hospital-a", "hospital-b", "insurer-a", "bureau"))
-    network.check("the evaluators of pseudonyms are" in decide(net, "--evaluators", f"hospital-b,{x},bureau"), "voters read what changes")
+    network.check("the pseudonym key holders are" in decide(net, "--evaluators", f"hospital-b,{x},bureau"), "voters read what changes")
     places = [one["institution"] for one in net.cli(AUDITOR, "gov", "nodes")["evaluators"]]
     network.check(places == [bureau, x, b], f"those who stay keep their places: {places}")
     refused = net.cli("hospital-a-security", "gov", "propose", "--evaluators", f"{bureau},{x},{a}", fine=(1, 3))

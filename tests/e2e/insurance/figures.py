@@ -103,7 +103,7 @@ def publish_shared(scene):
     shown = scene.text("insurer-b-adjuster", "product", "approve", file)
     check('"10000.00"' in shown and "you bear      30 %" in shown and file.read_text() == copy.read_text(), f"reading signs nothing: {shown}")
     refused("compliance officer signs", "insurer-b-adjuster", "approve", file, "--sign")
-    refused("no sharer", "hospital-a-compliance", "approve", file, "--sign")
+    refused("no co-insurer", "hospital-a-compliance", "approve", file, "--sign")
     net.cli("insurer-b-registrar", "product", "approve", file, "--sign")
     refused(": Insurer C must sign", LEAD, "send", file)
     net.cli("insurer-c-compliance", "product", "approve", copy, "--sign")

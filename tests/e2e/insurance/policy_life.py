@@ -478,7 +478,7 @@ def opening_balances(scene):
     (scene.net.root / illnesses).write_bytes((bundles.EXAMPLES / "products" / illnesses).read_bytes())
     mixed = scene.city.publish(INSURER, scene.file(json.dumps(product("employees", ["cash"]))))
     scene.enrol([worker], mixed, first="2027-06-01", **{"class": "1"})
-    for words, liability in (("name the liability", ""), ("counts no expense", "1")):
+    for words, liability in (("name the coverage", ""), ("counts no expense", "1")):
         scene.refused(words, "set-balances", scene.file(f"{heading},liability", f"{worker},20000,2800,{liability}"), "--output", scene.net.root / "no.json")
     table = scene.file(heading, f'{scene.starter},"20,000.00",2800.00', f"{scene.successor},7654.31,330.86")
     file, seen, _ = scene.by_officer("set-balances", table)

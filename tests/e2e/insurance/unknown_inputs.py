@@ -86,7 +86,7 @@ def other_code_system(scene: Scene, person: str) -> None:
     stay = scene.report(bundle)
     claim = scene.payer(stay, "person_decides")["claim"]
     doubt = scene.doubt(claim)
-    check(doubt["code"] == "diagnosis_not_comparable" and "1,000.00 CNY for liability 1" in doubt["text_en"], doubt)
+    check(doubt["code"] == "diagnosis_not_comparable" and "1,000.00 CNY for coverage 1" in doubt["text_en"], doubt)
     check("cannot be compared" in str(scene.review(claim, "--pay-nothing", fine=(3,))["task"]), "nobody pays 0.00 unawares")
     check(scene.review(claim, "--expense=1=1000.00")["payable_fen"] == 1000_00, "the adjuster pays")
     scene.payer(stay, "agreed")

@@ -74,6 +74,19 @@ def check_typing_errors():
     check(run("--json claim lst", CHINESE, 2) == run("claim lst", code=2), "--json has one language")
 
 
+def check_chinese_errors():
+    for line, chinese in [
+            ("claim", "请在后面加上子命令"),
+            ("claim show", "缺少参数 claim。"),
+            ("claim list surplus", "有多余的参数：surplus。"),
+            ("--profile", "--profile 后面缺少取值。"),
+            ("--timeout-ms soon claim list", "--timeout-ms 的取值无法识别。"),
+            ("--evidence-version 99 claim list", "--evidence-version 的取值须在")]:
+        first, english = run(line, CHINESE, 2).splitlines()
+        check(chinese in first and english.strip() in run(line, code=2), f"{line}: {first} {english}")
+        check(run(f"--json {line}", CHINESE, 2) == run(line, code=2), "--json has one language")
+
+
 def completed(shell, setup, lines, folder):
     """Types each line into an interactive shell, where `baolian` then prints its arguments."""
     process, terminal = pty.fork()
@@ -125,5 +138,6 @@ def check_completion(folder):
 check_summaries()
 check_help()
 check_typing_errors()
+check_chinese_errors()
 with tempfile.TemporaryDirectory(prefix="baolian-completion-") as temporary:
     check_completion(pathlib.Path(temporary))

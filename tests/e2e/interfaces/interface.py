@@ -350,7 +350,7 @@ def check_languages(net):
         return net.run("env", "LC_ALL=", "LC_MESSAGES=", *locale.split(), net.programs.cli, "--profile", profile, *options,
                        "claim", "show", "0" * 64, fine=(1,))
 
-    for profile, code, chinese in ((net.profile("insurer-a-adjuster"), "not_found", "未找到相应记录。请核对编号；刚办理的业务请稍后再查。"),
+    for profile, code, chinese in ((net.profile("insurer-a-adjuster"), "not_found", "查无此理赔。请核对编号。"),
                                    (net.root / "missing.json", "io_failed", "无法读写文件。请检查路径、权限和磁盘空间，或联系系统管理员。")):
         english = run("LANG=C", profile).stderr
         start = f"baolian: {code}: "

@@ -108,7 +108,7 @@ def lose_two(net):
     file = net.root / "waiting.json"
     file.write_text(json.dumps(bundles.stay(4, HEALTHY, steps.BILL)))
     status, refusal = net.post("hospital-b-registrar", "/v1/discharges", json.loads(file.read_text()))
-    check(status == 503 and "evaluators" in refusal["message"] and "keeps the file" in refusal["message"], f"it waits: {refusal}")
+    check(status == 503 and "key holders" in refusal["message"] and "keeps the file" in refusal["message"], f"it waits: {refusal}")
     net.start("bureau", "insurer-b")
     wait_for("the node reports the stay by itself", 60, lambda: len(net.cli("insurer-a-adjuster", "claim", "list")["claims"]) == 4)
     return json.dumps(refusal, ensure_ascii=False)

@@ -113,7 +113,7 @@ def back_up_under_wrong_clock(net):
 
 def lose_evaluators(net, made):
     steps.stop(net, "bureau")
-    wait_for("a warning", 30, lambda: steps.warns(net, "insurer-a", "one evaluator is missing", "Bureau"))
+    wait_for("a warning", 30, lambda: steps.warns(net, "insurer-a", "one key holder is missing", "Bureau"))
     check(view.ask(net, "hospital-a", "/readyz")[0] == 200 and sample(net, "hospital-a", "baolian_warnings") > 0, "two suffice")
     steps.stop(net, "hospital-b")
     wait_for_reason(net, "hospital-a", "no_evaluators")

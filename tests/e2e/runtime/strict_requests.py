@@ -33,7 +33,7 @@ def send(net, profile, method, target, body):
 def refuse(net, profile, method, target, body, status, *words):
     told, answer = send(net, profile, method, target, body)
     shown = f"{method} {target} {body}: {told} {answer}"
-    network.check(told == status and set(answer) == {"code", "message", "what_to_do", "request_id"}, shown)
+    network.check(told == status and set(answer) - {"details"} == {"code", "message", "what_to_do", "request_id"}, shown)
     network.check(answer["message"] and answer["what_to_do"] and all(word in answer["message"] for word in words), shown)
     return answer
 
@@ -56,7 +56,8 @@ def name_wrong_fields(net, record):
     wrapped = {"person": {"value": PERSON}, "content_base64": "dGV4\ndA=="}
     refuse(net, DOCTOR, "POST", "/v1/records", wrapped, 400, "'content_base64'", "line breaks")
     refuse(net, COMPLIANCE, "GET", log + "&form_ms=1", "", 400, "'form_ms'", "from_ms")
-    refuse(net, COMPLIANCE, "GET", log + "&limit=0", "", 400, "'limit'")
+    details = refuse(net, COMPLIANCE, "GET", log + "&limit=0", "", 400, "'limit'")["details"]
+    network.check(details["field"] == "limit" and details["limit"] > 1, f"the details have types: {details}")
     refuse(net, COMPLIANCE, "GET", log + "&from_ms=2&to_ms=1", "", 400, "'to_ms'")
     for target in ("/v1/claims?filed_from_ms=2&filed_to_ms=1", "/v1/payments?from_ms=2&to_ms=1"):
         refuse(net, "insurer-a-adjuster", "GET", target, "", 400, "the period ends before it begins")

@@ -18,13 +18,13 @@
 #include <thread>
 
 #include "cli/runtime/language.h"
-#include "cli/runtime/messages.h"
 #include "cli/runtime/stop_dialog.h"
 #include "core/clock.h"
 #include "core/file.h"
 #include "crypto/keystore.h"
 #include "crypto/random.h"
 #include "ledger/genesis_json.h"
+#include "messages/catalogue.h"
 #include "node/runtime/api/api_auth.h"
 #include "node/runtime/base/config.h"
 #include "node/runtime/base/json_file.h"
@@ -99,18 +99,24 @@ Error api_error(unsigned status, const std::string& body) {
   return fail(code, fmt::format("the node answered with HTTP status {}", status));
 }
 
-/// An error of the node names its own code, in quotation marks, which says more than ours.
+/// An error of the node begins with its own code, in quotation marks, which says more than ours.
+std::pair<std::string_view, std::string_view> code_and_message(const Error& error) {
+  const std::string_view text = error.context;
+  const std::size_t end = text.find("\": ");
+  if (!text.starts_with('"') || end == std::string_view::npos) return {errc_name(error.code), text};
+  return {text.substr(1, end - 1), text.substr(end + 3)};
+}
+
+/// The advice of the node can follow its message.
+std::string_view without_advice(std::string_view message) {
+  return message.substr(0, message.rfind(" — "));
+}
+
 std::string for_people(const Error& error) {
-  std::string_view code = errc_name(error.code);
-  std::string_view detail = error.context;
-  const std::size_t end = detail.find("\": ");
-  if (detail.starts_with('"') && end != std::string_view::npos) {
-    code = detail.substr(1, end - 1);
-    detail.remove_prefix(end + 3);
-  }
-  const std::string_view chinese = is_chinese() ? chinese_message(code) : "";
-  if (chinese.empty()) return fmt::format("{}: {}", code, detail);
-  return fmt::format("{}: {}\n  {}", code, chinese, detail);
+  const auto [code, message] = code_and_message(error);
+  const auto chinese = is_chinese() ? messages::in_chinese(code, without_advice(message)) : "";
+  if (chinese.empty()) return fmt::format("{}: {}", code, message);
+  return fmt::format("{}: {}\n  {}", code, chinese, message);
 }
 
 /// Tells a person at a terminal why an answer takes long: without a quorum a write waits for more
@@ -483,6 +489,8 @@ void Context::failed(const Error& error) {
   }
   if (json) {
     nlohmann::json out = {{"code", std::string(errc_name(error.code))}, {"message", error.context}};
+    const auto details = messages::details_of(without_advice(code_and_message(error).second));
+    if (!details.empty()) out["details"] = details;
     if (!stopped_task.is_null()) {
       out.update({{"task", stopped_task}, {"fingerprint", stopped_task.at("fingerprint")}});
     }

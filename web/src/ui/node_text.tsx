@@ -1,32 +1,40 @@
 // The node writes English. Each of its sentences reaches a page through this file, or as an error through ErrorNote.
 
 import { inLanguage, language, listed, wordFor } from '../core/language';
-import { hasEnglishSentence, patternOf, valuesIn, withChinesePlaces } from './chinese/phrases';
-import { REMARKS, SETTLEMENT_PARTS } from './chinese/remarks';
+import { hasEnglishSentence, valuesIn, withChinesePlaces } from './english';
+import { REMARKS } from './messages';
 import { causeOf, textOfCode } from './problem_words';
 import { withoutCommands } from './without_commands';
 
-const IN_CHINESE = REMARKS.map(([part, zh]) => [patternOf(part), `\n${zh}\n`] as const);
-const IN_ENGLISH = REMARKS.flatMap(([part, , en]) => (en ? [[patternOf(part), en] as const] : []));
+/** What a bureau compares. */
+const SETTLEMENT_PARTS: Record<string, string> = {
+  person: '患者',
+  total: '总费用',
+  basic_pool: '统筹支付',
+  serious_illness: '大病保险',
+  aid: '医疗救助',
+  other_funds: '其他基金',
+  class_c: '丙类费用',
+};
 const CLAUSE = /(?:“[^”]*”|[^：；。\n])+/g;
 const UNKNOWN = '系统有一条提示尚无中文，请查看英文原文或联系管理员。';
 
-const replaced = (text: string, phrases: (readonly [RegExp, string])[]) =>
-  phrases.reduce((out, [pattern, words]) => out.replace(pattern, words), text);
+const withChineseRemarks = (text: string) => REMARKS.reduce((out, one) => one.replace(out, `\n${one.zh}\n`), text);
+const withEnglishRemarks = (text: string) => REMARKS.reduce((out, one) => (one.en ? one.replace(out, one.en) : out), text);
 
 // The path of a field and two words are too few for a sentence.
 const isEnglish = (text: string) => hasEnglishSentence(text) || text.endsWith(' is missing');
 
 /** `isWhole`: the text says all that the message says. Parts of the message may be Chinese already. */
 function translate(message: string, code?: string): { text: string; isWhole: boolean } {
-  if (language.value === 'en') return { text: replaced(message, IN_ENGLISH), isWhole: true };
+  if (language.value === 'en') return { text: withEnglishRemarks(message), isWhole: true };
   if (!isEnglish(message)) return { text: message, isWhole: true };
   let isWhole = true;
   const named = message.replace(
     /(settlement differs in )([a-z_, ]+)/,
     (_, start: string, parts: string) => start + listed(parts.split(', ').map((part) => wordFor(SETTLEMENT_PARTS, part))),
   );
-  const text = replaced(named, IN_CHINESE).replace(CLAUSE, (found) => {
+  const text = withChineseRemarks(named).replace(CLAUSE, (found) => {
     const clause = found.replace(/^[;:. ]+/, '');
     const placed = withChinesePlaces(clause);
     if (!isEnglish(placed)) return placed.replace(/ *: $/, '：').replace(/; $/, '；');

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { hasEnglishSentence } from '../../src/ui/chinese/phrases';
+import { hasEnglishSentence } from '../../src/ui/english';
 import { noteClickListeners, watchChinese } from './in_page';
 import { loseAnswersOf, losses } from './lost_answers';
 import { net, PATIENCE_MS, setting } from './network';

@@ -1,27 +1,10 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { language, Problem } from '../../src/core';
-import { hasEnglishSentence } from '../../src/ui/chinese/phrases';
-import { REMARKS } from '../../src/ui/chinese/remarks';
+import { hasEnglishSentence } from '../../src/ui/english';
+import { CAUSES, REMARKS } from '../../src/ui/messages';
 import { nodeText } from '../../src/ui/node_text';
-import { ALL_CAUSES, describeProblem } from '../../src/ui/problem_words';
-
-const sourcesIn = (folder: string): string[] =>
-  readdirSync(folder, { withFileTypes: true }).flatMap((one) => {
-    const path = `${folder}/${one.name}`;
-    return one.isDirectory() ? sourcesIn(path) : /\.(cpp|def|h)$/.test(path) ? [readFileSync(path, 'utf8')] : [];
-  });
-
-test('each translated cause is a message of the node', () => {
-  const literals = sourcesIn('src')
-    .flatMap((source) => source.replace(/"\s*\n\s*"/g, '').match(/"(?:[^"\\\n]|\\.)*"/g) ?? [])
-    .join('\n');
-  assert.deepEqual(
-    [...ALL_CAUSES, ...REMARKS].filter(([part]) => part.split(/\{\}|…/).some((piece) => !literals.includes(piece.trim()))),
-    [],
-  );
-});
+import { describeProblem } from '../../src/ui/problem_words';
 
 test('the cause goes before the code, and the field before the fault of its number', () => {
   language.set('zh');
@@ -31,17 +14,17 @@ test('the cause goes before the code, and the field before the fault of its numb
   assert.match(text('bad_argument', "'guardian': a resident number has 18 characters, this one has 14"), /^监护人/);
 });
 
-test('each phrase gives its own Chinese sentence, with all its values', () => {
+test('each cause gives its own Chinese sentence, with all its details', () => {
   language.set('zh');
-  for (const [part, zh] of [...ALL_CAUSES, ...REMARKS]) {
-    let values = 0;
-    const message = part.replaceAll('…', ' ').replaceAll('{}', () => `${++values},000.50`);
-    const isRemark = REMARKS.some(([one]) => one === part);
-    const text = isRemark ? nodeText(message) : describeProblem(new Problem('rejected', message)).text;
-    assert.equal(text, zh.replace(/\$(\d)/g, '$1,000.50'), part);
-    assert.equal(text.split(',000.50').length - 1, values, part);
-    assert.ok(!hasEnglishSentence(text), part);
-  }
+  const wrong = [...CAUSES, ...REMARKS].flatMap((cause) => {
+    const names = [...cause.pattern.matchAll(/\{(\w+)/g)].map(([, name]) => name);
+    const filled = (text: string) => text.replace(/\{(\w+)(:number)?\}/g, (_, name) => `${names.indexOf(name) + 1},000.50`);
+    const message = filled(cause.pattern).replaceAll('…', ' ');
+    const text = REMARKS.includes(cause) ? nodeText(message) : describeProblem(new Problem('rejected', message)).text;
+    const hasAll = names.every((name) => cause.zh.includes(`{${name}}`)) && !text.includes('0,000.50');
+    return text === filled(cause.zh) && hasAll && !hasEnglishSentence(text) ? [] : [[cause.pattern, text]];
+  });
+  assert.deepEqual(wrong, []);
 });
 
 test('joined remarks are translated one by one, and an unknown one keeps its values', () => {

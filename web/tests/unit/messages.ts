@@ -2,11 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { language, Problem } from '../../src/core';
-import { hasEnglishSentence } from '../../src/ui/chinese/phrases';
-import { REMARKS } from '../../src/ui/chinese/remarks';
-import { MESSAGES } from '../../src/ui/messages';
+import { hasEnglishSentence } from '../../src/ui/english';
+import { CAUSES, MESSAGES, REMARKS } from '../../src/ui/messages';
 import { nodeText } from '../../src/ui/node_text';
-import { ALL_CAUSES, describeProblem, textOfCode } from '../../src/ui/problem_words';
+import { describeProblem, textOfCode } from '../../src/ui/problem_words';
 import { withoutCommands } from '../../src/ui/without_commands';
 
 const CODES = ['core/errc.def', 'node/runtime/base/api_codes.def', 'contracts/codes.def'].flatMap((file) =>
@@ -53,7 +52,7 @@ test('a page leaves out the clause with a command or a flag, and keeps the cause
 });
 
 test('no error names a command or a flag, in either language', () => {
-  const ownTexts = [...ALL_CAUSES, ...REMARKS].flatMap(([, ...texts]) => texts);
+  const ownTexts = [...CAUSES, ...REMARKS].flatMap(({ zh, en }) => [zh, en]);
   assert.deepEqual(
     [...ownTexts, ...MESSAGES.zh.flat(2)].filter((text) => COMMAND.test(text ?? '')),
     [],

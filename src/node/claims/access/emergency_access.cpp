@@ -187,10 +187,10 @@ std::vector<std::string> what_the_list_lacks(const v1::FindRecords::Out& found,
                                              const v1::FindRecords::In& in) {
   std::vector<std::string> out;
   if (found.lacks_evaluators) {
-    out.emplace_back("INCOMPLETE: the evaluators do not answer, so some years were not searched.");
+    out.emplace_back("INCOMPLETE: the key holders do not answer, so some years were not searched.");
   }
   if (found.lacks_old_key) {
-    out.emplace_back("INCOMPLETE: this node has no key for records from before the evaluators.");
+    out.emplace_back("INCOMPLETE: this node has no key for records with the old pseudonyms.");
   }
   const auto add = [&](std::uint64_t count, const char* which) {
     if (count > 0) out.push_back(fmt::format("Left out: {} {}.", count, which));

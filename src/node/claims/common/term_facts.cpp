@@ -103,7 +103,8 @@ Result<void> find_unbroken_cover(const Services& services, const CaseFile& file,
   TRY(const Person person,
       services.pseudonyms.find(file.payload.person.value, {.audience = policy.insurer()}));
   if (!person.is_complete) {
-    return fail(Errc::timed_out, "the evaluators do not answer, so earlier policies are not known");
+    return fail(Errc::timed_out,
+                "the key holders do not answer, so earlier policies are not known");
   }
   Policies others = policies_of(services.state(), person, policy.insurer());
   std::erase_if(others, [&](const auto& one) { return one.second.enrolled_at > until; });
@@ -141,7 +142,8 @@ Result<bool> does_enrolment_hold(const Services& services, const CaseFile& file,
   TRY(const Person person,
       services.pseudonyms.find(file.payload.person.value, {.audience = policy.insurer()}));
   if (!person.is_complete) {
-    return fail(Errc::timed_out, "the evaluators do not answer, so earlier policies are not known");
+    return fail(Errc::timed_out,
+                "the key holders do not answer, so earlier policies are not known");
   }
   return std::ranges::any_of(policies_of(services.state(), person, policy.insurer()), fits,
                              &Policies::value_type::second);

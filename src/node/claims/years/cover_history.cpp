@@ -84,7 +84,7 @@ class HistoryReader {
     TRY(const Person person,
         services_.pseudonyms.find(file_.payload.person.value, {.audience = insurer}));
     if (!person.is_complete) {
-      return fail(Errc::timed_out, "the evaluators do not answer, so its policies are not known");
+      return fail(Errc::timed_out, "the key holders do not answer, so its policies are not known");
     }
     if (!person.has(file_.claim.subject)) {
       return fail(Errc::evidence_invalid, "the bill names another person than the policy");

@@ -212,12 +212,12 @@ Finding examine_quorum(const json& status) {
 Finding examine_evaluators(const json& status) {
   const std::uint64_t places = number_at(status, "evaluators");
   const std::uint64_t answering = number_at(status, "evaluators_answering");
-  const Words found = words("{} of {} evaluators give pseudonyms, 2 are needed",
+  const Words found = words("{} of {} key holders give pseudonyms, 2 are needed",
                             "{1} 个去标识化计算方中 {0} 个可用，至少需要 2 个", answering, places);
   if (answering == places) return {"evaluators", found, {}};
   return {"evaluators",
           found + words("; missing: {}", "；缺席：{}", text_at(status, "evaluators_missing")),
-          Words{"inform those institutions: without two evaluators no discharge is reported",
+          Words{"inform those institutions: without two key holders no discharge is reported",
                 "请通知上述机构：可用的去标识化计算方少于两个时，无法上报出院"}};
 }
 
@@ -324,7 +324,7 @@ constexpr Warning kWarnings[] = {
     {"storage key", "warnings", "docs/operate/backup.md, The storage key"},
     {"removed", "voting"},
     {"new stays and persons wait", "evaluators"},
-    {"one evaluator is missing", "evaluators"},
+    {"one key holder is missing", "evaluators"},
     {"this node has stopped", "voting"},
     {"the disk of", "disk", "docs/operate/monitor.md, Disk space"},
     {"the certificate of", "certificate", "docs/operate/install.md, A certificate of your own"},

@@ -318,13 +318,13 @@ std::vector<Words> words_of(const contracts::PseudonymChange& change, const Gove
       return view.institution_name(change.evaluators[place]);
     };
     out.push_back(words(
-        "the evaluators of pseudonyms are {}, {} and {}; any two of them together could name all "
+        "the pseudonym key holders are {}, {} and {}; any two of them together could name all "
         "persons",
         "由{}、{}、{}担任去标识化计算方；其中任意两家串通即可识别所有人员", name(0), name(1),
         name(2)));
   }
   out.push_back(
-      {"the evaluators make new pseudonym keys, which are used from the day after they are "
+      {"the key holders make new pseudonym keys, which are used from the day after they are "
        "complete",
        "去标识化计算方生成新的去标识化密钥，自三方确认的次日起启用"});
   // The chain lets the keys of 1 January stand if the new ones are complete on the day before.
@@ -394,7 +394,7 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
     const json& row = *found;
     if (std::ranges::count(view.evaluators(), one.id) > 0) {
       out.push_back(words(
-          "{} is an evaluator. No new pseudonym keys are made until a vote replaces it",
+          "{} is a key holder. No new pseudonym keys are made until a vote replaces it",
           "{}是去标识化计算方。表决更换之前，无法生成新的去标识化密钥", text_at(row, "name")));
     }
     if (is_of_kind(row, "hospital")) {

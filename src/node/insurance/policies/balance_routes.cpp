@@ -33,7 +33,7 @@ Result<void> check_default_liability(const contracts::Product& product) {
         .append(one.name.zh);
   }
   return api::bad_body(
-      "name the liability of these sums by its number, in a column liability (责任): " + names);
+      "name the coverage of these sums by its number, in a column liability (责任): " + names);
 }
 
 /// Adds the sums of one liability, as its decisions would have booked them. What the tiers have
@@ -44,7 +44,7 @@ Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const 
   TRY(const std::uint64_t number,
       v1::number_or(item.liability, "liability", product.liabilities.front().id, 1, UINT16_MAX));
   const auto* const liability = product.find_liability(static_cast<std::uint32_t>(number));
-  if (liability == nullptr) return api::bad_body("the product has no such liability");
+  if (liability == nullptr) return api::bad_body("the product has no such coverage");
   TRY(const std::uint64_t expense,
       v1::number_or(item.expense_fen, "expense_fen", 0, 0, kBalanceAmountMax));
   TRY(const std::uint64_t earlier,
@@ -52,16 +52,16 @@ Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const 
   TRY(const std::uint64_t paid, v1::number_or(item.paid_fen, "paid_fen", 0, 0, kBalanceAmountMax));
   if (expense > 0 && liability->terms.benefit) {
     return api::bad_body(
-        "this liability pays a fixed sum and counts no expense; write 0, or name another "
+        "this coverage pays a fixed sum and counts no expense; write 0, or name another "
         "liability");
   }
   if (earlier > expense) return api::bad_body("the pre-existing part is above the expense");
-  if (paid > liability->limit) return api::bad_body("the payout is above the liability's limit");
+  if (paid > liability->limit) return api::bad_body("the payout is above the coverage's limit");
   if (paid > expense && !liability->terms.benefit) {
     return api::bad_body("the payout is above the expense; are the columns exchanged?");
   }
   if (!sums.emplace(contracts::liability_accumulator(liability->id), paid).second) {
-    return api::bad_body("a liability of this person is named twice");
+    return api::bad_body("a coverage of this person is named twice");
   }
   const auto* const group = product.find_group(liability->group);
   if (!liability->terms.benefit && group != nullptr &&
@@ -69,7 +69,7 @@ Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const 
     sums[contracts::group_accumulator(group->id)] += expense;
     if (earlier > 0) {
       if (group->pre_existing_tiers.empty()) {
-        return api::bad_body("this liability has no tiers for pre-existing diseases");
+        return api::bad_body("this coverage has no tiers for pre-existing diseases");
       }
       sums[contracts::pre_existing_accumulator(group->id)] += earlier;
     }

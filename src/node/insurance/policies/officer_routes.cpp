@@ -87,7 +87,7 @@ std::string opening_sum_name(std::uint16_t id) {
     return fmt::format("pre-existing expense of group {}", number);
   }
   if (id == contracts::liability_accumulator(number)) {
-    return fmt::format("paid by liability {}", number);
+    return fmt::format("paid by coverage {}", number);
   }
   return fmt::format("sum {}", id);
 }

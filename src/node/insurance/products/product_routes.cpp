@@ -184,7 +184,7 @@ Result<v1::PublishProduct::Out> publish_product(std::mutex& publishing, const Ap
   ledger::Operation operation = contracts::make_operation(content, id);
   TRY(operation.cosignatures, api::read_cosignatures(in.cosignatures));
   if (operation.cosignatures.size() > content.sharers.size()) {
-    return api::bad_body("'cosignatures' has one signature of each sharer, and no other");
+    return api::bad_body("'cosignatures' has one signature of each co-insurer, and no other");
   }
   const std::lock_guard lock(publishing);
   TRY(auto written, api::written_before<contracts::ProductRegister>(call.services, id));
@@ -220,7 +220,7 @@ Result<v1::ShowRegistration::Out> show_registration(const ApiCall& call,
     if (one.institution == services.self) own_share = one.share;
   }
   if (!own_share && lead != services.self) {
-    return api::bad_body("this institution is no sharer of the product");
+    return api::bad_body("this institution is no co-insurer of the product");
   }
   const bool is_officer = call.member.has(Role::data_officer) || call.member.has(Role::compliance);
   return v1::ShowRegistration::Out{.institution = lead,

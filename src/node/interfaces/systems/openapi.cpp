@@ -57,6 +57,8 @@ RECORD(ErrorAnswer,
     (std::string, message, "what is wrong"),
     (std::string, what_to_do, "for a person"),
     (std::string, request_id, "for a retry; empty if the request has none yet"),
+    (v1::Omitted<v1::AnyObject>, details,
+     "the values that the message names; an amount, *_fen, and a count are integers"),
     (v1::Omitted<std::string>, fingerprint, "of the task; send it as accept"),
     (v1::Omitted<v1::ShownTask>, task, "the facts that stopped the request"),
     (v1::Omitted<std::vector<BillFault>>, faults, "of a bill"));

@@ -35,7 +35,7 @@ Result<std::vector<Pseudonym>> access_pseudonyms(const Services& services,
   const auto key = access_key(*calendar, services.self, day);
   if (!key) {
     return fail(Errc::timed_out,
-                "the network has no keys of evaluators yet: `baolian gov propose --evaluators`");
+                "the network has no pseudonym key holders yet: `baolian gov propose --evaluators`");
   }
   std::vector<std::string> numbers;
   for (const std::string& one : persons) numbers.push_back(vault::normalize_person_id(one));

@@ -50,7 +50,7 @@ Result<BlindQuestion> Evaluation::question() const {
   const std::size_t products = numbers.size() * keys.size();
   if (numbers.size() != blindings.size() || products == 0 ||
       products > BlindQuestion::kProductsMax) {
-    return fail(Errc::bad_argument, "the question to the evaluators is malformed");
+    return fail(Errc::bad_argument, "the question to the key holders is malformed");
   }
   BlindQuestion out{keys, {}};
   for (std::size_t i = 0; i < numbers.size(); ++i) {
@@ -206,7 +206,7 @@ Result<GroupElement> CheckedAnswers::sum(std::size_t i) const {
 }
 
 Result<std::vector<NumberSecret>> CheckedAnswers::secrets(const Evaluation& asked) const {
-  if (open_parts() != 0) return fail(Errc::bad_argument, "answers of evaluators are missing");
+  if (open_parts() != 0) return fail(Errc::bad_argument, "answers of key holders are missing");
   TRY(const auto inverses, oprf::invert(asked.blindings));
   std::vector<NumberSecret> out;
   for (const KeyName& key : asked.keys) {

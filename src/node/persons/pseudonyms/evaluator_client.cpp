@@ -240,7 +240,7 @@ void EvaluatorClient::note_wrong(const Attempt& attempt) {
     if (services_.store.has(kWrongAnswers, key)) continue;
     services_.store.put(kWrongAnswers, key,
                         {{}, services_.clock(), attempt.question, attempt.checked.answers()});
-    spdlog::error("the evaluator {} gave a wrong answer",
+    spdlog::error("the key holder {} gave a wrong answer",
                   institution_name(services_.state(), answer.evaluator));
   }
 }
@@ -254,7 +254,7 @@ Error EvaluatorClient::failure(const KeyCalendar& calendar, const Attempt& attem
   for (const SignedAnswer& answer : attempt.checked.answers()) {
     if (attempt.checked.is_wrong(answer)) causes[answer.evaluator] = "gives wrong answers";
   }
-  std::string text = "pseudonyms need two of the three evaluators";
+  std::string text = "pseudonyms need two of the three key holders";
   for (const auto& [one, cause] : causes) {
     text += "; " + institution_name(services_.state(), one) + " " + cause;
   }

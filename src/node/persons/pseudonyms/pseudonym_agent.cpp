@@ -79,7 +79,7 @@ Served<EvaluateReply> PseudonymAgent::answer(const InstitutionId& from,
 
 Next PseudonymAgent::reconcile() {
   const std::size_t before = std::exchange(lacking_parts_, parts_.work());
-  if (before > 0 && lacking_parts_ == 0) spdlog::info("this evaluator has all its key parts");
+  if (before > 0 && lacking_parts_ == 0) spdlog::info("this key holder has all its key parts");
   const bool is_open =
       lacking_parts_ > 0 || !owed_keys(*pseudonyms_.calendar(), pseudonyms_.today()).empty();
   if (!is_open || !settled_at_ms_) settled_at_ms_ = steady_ms();
@@ -87,8 +87,8 @@ Next PseudonymAgent::reconcile() {
   report_problems(lacking_parts_, is_stuck);
   pseudonyms_.work();
   if (!is_open) return Next::within(1'000);
-  return Next::retry(lacking_parts_ > 0 ? "this evaluator lacks key parts"
-                                        : "the evaluators have not published all keys",
+  return Next::retry(lacking_parts_ > 0 ? "this key holder lacks key parts"
+                                        : "the key holders have not published all keys",
                      services_.clock() + (is_stuck ? 1'000U : 100U));
 }
 
@@ -105,26 +105,26 @@ void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) c
     }
     warn(subject, !some.empty(), std::move(text));
   };
-  warn("no evaluators", places.empty(),
-       "the network has no evaluators, so it still uses the old pseudonym keys and reports no "
+  warn("no key holders", places.empty(),
+       "the network has no key holders, so it still uses the old pseudonym keys and reports no "
        "accesses: `baolian gov upgrade`, or on version 4 `gov propose --evaluators A,B,C`");
-  warn("few evaluators", evaluators.size() < places.size(),
-       "one institution has several places of evaluators and can name all persons: use this "
+  warn("few key holders", evaluators.size() < places.size(),
+       "one institution has several key holder places and can name all persons: use this "
        "network for trials only");
   warn("key parts", is_stuck && lacking_parts > 0,
-       "this evaluator lacks key parts and answers no question about them. It gets them when both "
-       "other evaluators run. If they do, restore its newest backup with `baolian restore "
+       "this key holder lacks key parts and answers no question about them. It gets them when both "
+       "other key holders run. If they do, restore its newest backup with `baolian restore "
        "--missing`");
   name("pseudonym keys",
        is_stuck ? late_evaluators(*calendar, pseudonyms_.today()) : Institutions(),
-       "new pseudonym keys are overdue. All three evaluators must run, or a vote must replace "
-       "one. An evaluator also waits while the next one withholds its part. Check values are "
+       "new pseudonym keys are overdue. All three key holders must run, or a vote must replace "
+       "one. A key holder also waits while the next one withholds its part. Check values are "
        "missing from");
   name("wrong answers", wrong_evaluators(services_, evaluators),
-       "an evaluator gave wrong answers, which this node did not use. `baolian audit pseudonyms` "
+       "a key holder gave wrong answers, which this node did not use. `baolian audit pseudonyms` "
        "has the evidence for a vote against");
   name("refused questions", refused_today(services_),
-       "this evaluator refused questions for pseudonyms today (`baolian audit pseudonyms`). "
+       "this key holder refused questions for pseudonyms today (`baolian audit pseudonyms`). "
        "Somebody may be trying numbers at");
 }
 

@@ -85,7 +85,7 @@ Result<std::shared_ptr<const KeyCalendar>> Pseudonyms::ready_calendar() const {
   const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(10);
   if (is_ready() || services_.submitter.wait_until(is_ready, end)) return out;
   return fail(Errc::timed_out,
-              "the evaluators have not made the first pseudonym keys yet. All three must run once "
+              "the key holders have not made the first pseudonym keys yet. All three must run once "
               "at the same time; `baolian node status` names who is missing");
 }
 
@@ -240,7 +240,7 @@ Result<bool> Pseudonyms::is_of(std::string_view number, const SubjectId& subject
   TRY(const Person person, find(number, {.audience = subject.audience}));
   if (person.has(subject)) return true;
   if (!person.is_complete) {
-    return fail(Errc::timed_out, "the evaluators do not answer; try again later");
+    return fail(Errc::timed_out, "the key holders do not answer; try again later");
   }
   TRY(person.lasting(subject.audience, today()));  // without a key, "no" would be a guess
   return false;

@@ -90,7 +90,7 @@ Result<void> ConsentMatcher::ask(const RecordId& id, const contracts::RecordStat
     return ok();
   }
   return fail(Errc::timed_out,
-              "the custodian, an attestor or the evaluators do not answer, so a consent of this "
+              "the custodian, an attestor or the key holders do not answer, so a consent of this "
               "person may not have been found; try again later");
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "contracts/codes.h"
+#include "messages/catalogue.h"
 #include "node/runtime/base/refusal.h"
 
 namespace baolian::node::api {
@@ -71,6 +72,8 @@ net::HttpResponse error_response(const Error& error, const std::optional<Request
     body.update({{"task", *task}, {"fingerprint", task->at("fingerprint")}});
     shown.advice = "show the facts to a person, and send their `fingerprint` as `accept`";
   }
+  if (auto details = messages::details_of(shown.message); !details.empty())
+    body["details"] = std::move(details);
   body.update({{"code", shown.code}, {"message", shown.message}, {"what_to_do", shown.advice}});
   out.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   return out;

@@ -147,7 +147,7 @@ std::vector<std::string> trial_warnings(const ledger::Genesis& genesis) {
   std::vector<std::string> out;
   if (std::set(genesis.evaluators.begin(), genesis.evaluators.end()).size() <
       genesis.evaluators.size()) {
-    out.push_back("one institution has several places of evaluators and can name all persons");
+    out.push_back("one institution has several key holder places and can name all persons");
   }
   const std::uint16_t version = ledger::first_members(genesis).epoch().protocol_version;
   if (version > crypto::kProtocolVersionReleased) {

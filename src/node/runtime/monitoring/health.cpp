@@ -107,10 +107,10 @@ void add_clock_obstacles(const NodeFacts& facts, std::vector<std::string>& out) 
 Health without_pseudonyms(const EvaluatorFacts& evaluators) {
   return {false, "no_evaluators",
           evaluators.has_keys
-              ? fmt::format("{} of {} evaluators give pseudonyms, {} are needed",
+              ? fmt::format("{} of {} key holders give pseudonyms, {} are needed",
                             evaluators.answering, evaluators.places, kEvaluatorsNeeded)
-              : "the evaluators have not made the first pseudonym keys yet",
-          "`baolian node status` names the missing evaluators; inform those institutions"};
+              : "the key holders have not made the first pseudonym keys yet",
+          "`baolian node status` names the missing key holders; inform those institutions"};
 }
 
 /// Their votes match only until a block needs a new rule.
@@ -306,8 +306,8 @@ std::vector<std::string> obstacles(const NodeFacts& facts) {
 std::optional<std::string> evaluator_warning(const EvaluatorFacts& evaluators) {
   if (evaluators.answering == evaluators.places) return std::nullopt;
   return (evaluators.answering < kEvaluatorsNeeded
-              ? "new stays and persons wait, because evaluators are out of reach: "
-              : "one evaluator is missing, and without another one no discharge is reported: ") +
+              ? "new stays and persons wait, because key holders are out of reach: "
+              : "one key holder is missing, and without another one no discharge is reported: ") +
          evaluators.missing;
 }
 

@@ -101,13 +101,13 @@ void write_peers(const NodeFacts& facts, MetricPage& page) {
              "1 if the node of this institution is connected and answers.");
   for (const auto& peer : facts.peers) page.of_peer(peer, one_if(peer.is_reachable()));
   page.begin("gauge", "baolian_peer_needed",
-             "1 for a validator, an evaluator, an authority and a partner of an open claim.");
+             "1 for a validator, a key holder, an authority and a partner of an open claim.");
   for (const auto& peer : facts.peers) page.of_peer(peer, one_if(!peer.needed_as().empty()));
-  page.gauge("baolian_evaluators", "Evaluators of pseudonyms; 0 if today's pseudonyms need none.",
+  page.gauge("baolian_evaluators", "Key holders of pseudonyms; 0 if today's pseudonyms need none.",
              facts.evaluators.places);
-  page.gauge("baolian_evaluators_answering", "Evaluators that answer; a claim needs two.",
+  page.gauge("baolian_evaluators_answering", "Key holders that answer; a claim needs two.",
              facts.evaluators.answering);
-  page.gauge("baolian_pseudonyms_available", "0 if the evaluators give this node no pseudonyms.",
+  page.gauge("baolian_pseudonyms_available", "0 if the key holders give this node no pseudonyms.",
              one_if(facts.evaluators.suffice()));
   page.begin("gauge", "baolian_peer_height", "Certified block that the peer has reported.");
   for (const auto& peer : facts.peers) {

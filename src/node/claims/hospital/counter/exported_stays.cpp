@@ -20,8 +20,9 @@ constexpr contracts::Words kHomeHasNoPolicy{
     "参保地没有保障本次就诊的保单，账单未发送",
     "no policy there covers the stay, so the bill was not sent"};
 constexpr contracts::Words kHomeIsSilent{
-    "参保地尚未答复。患者先支付医保结算后余额，赔款随后转账给患者或由医院退还",
-    "the office has not answered. The patient pays the open amount, and gets the payouts later"};
+    "参保地尚未答复。患者先支付个人负担金额，赔款随后转账给患者或由医院退还",
+    "the office has not answered. The patient pays what public funds leave, and gets the payouts "
+    "later"};
 constexpr contracts::Words kHomeLacksBill{
     "参保地尚未就本版账单答复，请暂缓退款或补收",
     "the office has not answered about this version of the bill. Take and pay back nothing yet"};

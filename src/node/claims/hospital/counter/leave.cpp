@@ -85,7 +85,8 @@ std::optional<Error> doubt_about_total(const LeaveFacts& facts, const LeaveReque
     const auto open = static_cast<std::int64_t>(facts.money.versions.back().open);
     return refuse(ApiCode::receipt_above_bill,
                   "nothing was done. The receipt of " + signed_money(stated.total, split.currency) +
-                      " is above the bill's open amount of " + signed_money(open, split.currency) +
+                      " is above the patient's share before insurance of " +
+                      signed_money(open, split.currency) +
                       ". Correct it, or confirm it with --above-bill (above_bill in a request)");
   }
   // No insurer of another region restores what the hospital has paid back too much.

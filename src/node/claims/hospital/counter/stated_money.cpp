@@ -136,8 +136,8 @@ Result<void> check_total_of_bill(const StayJournal& journal, const BilledStay& s
   }
   if (journal.as_booked(stay.money).is_above_bill(total) && !counter.is_above_bill) {
     return refuse(ApiCode::receipt_above_bill,
-                  "nothing was done. The receipt is above the bill's open amount. Correct it, or "
-                  "confirm it with --above-bill (above_bill in a request)");
+                  "nothing was done. The receipt is above the patient's share before insurance. "
+                  "Correct it, or confirm it with --above-bill (above_bill in a request)");
   }
   // The order of two versions is also that of their totals.
   if (journal.entries.empty() || (stay.is_new_version && journal.receipt().came_with_bill))

@@ -40,7 +40,7 @@ constexpr auto kWaitingWords = std::to_array<WaitingWords>({
     {ReasonCode::diagnosis_unmapped,
      {"诊断编码没有对照编码", "a diagnosis code has no counterpart in the code map"}},
     {ReasonCode::liability_by_person,
-     {"涉及须由人工核定的保险责任", "a liability may apply on which a person decides"}},
+     {"涉及须由人工核定的保险责任", "a coverage may apply that needs manual review"}},
     {ReasonCode::supplement_unusable, {"补充材料与账单不符", "a supplement does not fit the bill"}},
     {ReasonCode::amount_too_large,
      {"金额超出程序可计算的范围", "an amount is beyond what the program computes"}},

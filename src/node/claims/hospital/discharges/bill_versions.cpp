@@ -37,7 +37,8 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
   };
   if (counter.refund > fall) {
     return fail(Errc::bad_argument,
-                "the refund is higher than the fall of the open amount, " + text(fall));
+                "the refund is higher than the fall of the patient's share before insurance, " +
+                    text(fall));
   }
   // A bill that went up leaves nothing to refund, and the patient pays the rise.
   if (fall == 0 && !counter.is_of_other_person) return ok();

@@ -147,10 +147,11 @@ Result<std::vector<BillFault>> restore_faults(const Services& services,
   const std::uint64_t decided =
       has_lost_bill(place) ? bill_versions(services, place.earlier->state).back().open : 0;
   if (decided != 0 && decided != amounts_of(bill).open) {
-    out.push_back({"lost_bill_differs",
-                   "insurers have decided on another open amount, in a bill that was lost with a "
-                   "disk. This file may be an old export",
-                   "已理赔的账单因磁盘故障丢失，其金额与本账单不同；本文件可能是旧版本"});
+    out.push_back(
+        {"lost_bill_differs",
+         "insurers have decided on another share of the patient, in a bill that was lost with a "
+         "disk. This file may be an old export",
+         "已理赔的账单因磁盘故障丢失，其金额与本账单不同；本文件可能是旧版本"});
   }
   return out;
 }

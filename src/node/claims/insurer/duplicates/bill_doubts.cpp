@@ -70,7 +70,7 @@ std::vector<BillDoubt> dropped_entries(const contracts::DecisionInput& input,
     if (contracts::entered_expense(input, one.liability)) continue;
     out.push_back(doubt_with_amount(
         {"earlier_ruling", fmt::format("第 {} 项责任尚未录入认定费用，此前认定为 ", one.liability),
-         fmt::format("no expense is entered for liability {}; the earlier ruling had ",
+         fmt::format("no expense is entered for coverage {}; the earlier ruling had ",
                      one.liability)},
         input.product, one.amount));
   }
@@ -86,7 +86,7 @@ void add_expenses(const contracts::Product& product,
     doubt.text_zh += fmt::format("{}第 {} 项责任 {}", std::exchange(zh, "，"), one.liability,
                                  contracts::money_text(product, one.amount, Language::zh));
     doubt.text_en +=
-        fmt::format("{}{} for liability {}", std::exchange(en, " and "),
+        fmt::format("{}{} for coverage {}", std::exchange(en, " and "),
                     contracts::money_text(product, one.amount, Language::en), one.liability);
   }
 }
@@ -230,7 +230,7 @@ std::vector<BillDoubt> ruling_doubts(const contracts::DecisionInput& input,
                      "项责任录入认定费用 ",
                      one.liability),
          fmt::format("an earlier payer's grant is deducted from the refused items first. If that "
-                     "payer refused them too, enter for liability {} the expense ",
+                     "payer refused them too, enter for coverage {} the expense ",
                      one.liability)},
         input.product, one.amount));
   }

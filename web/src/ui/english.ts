@@ -1,17 +1,4 @@
-// Finds English sentences, known phrases, places and values in a message of the node.
-
-/** In `part`, {} is a value, which `zh` names as $1, $2; … skips words. A unit test looks for each part in the C++ sources. */
-export type Phrase = [part: string, zh: string, en?: string];
-
-export function patternOf(part: string): RegExp {
-  const source = part
-    .replace(/[.*+?^$()|[\]\\]/g, '\\$&')
-    .replace(/^\{\}/, '([^;:。\\s][^;:。\\n]*?)')
-    .replace(/\{\}$/, '([^;。\\n]+)')
-    .replaceAll('{}', '([^;\\n]+?)')
-    .replaceAll('…', '.*?');
-  return new RegExp(source, 'g');
-}
+// Finds English sentences, places and values in a message of the node.
 
 /**
  * Three words in a row, two of them in lower case: names and codes are none. Quotations and commands do not count.
