@@ -30,7 +30,7 @@ test('each cause gives its own Chinese sentence, with all its details', () => {
 test('joined remarks are translated one by one, and an unknown one keeps its values', () => {
   const known = 'no bureau has confirmed the public settlement: 医保局（观察节点）: its node is not connected';
   language.set('zh');
-  assert.equal(nodeText(known), '医保部门未确认本次医保结算。医保局（观察节点）：其节点未连接。');
+  assert.equal(nodeText(known), '医保局未确认本次医保结算。医保局（观察节点）：其节点未连接。');
   assert.match(
     nodeText(`${known}; 甲保险 wants 1,200.50 back by 2027-03-01; the earlier bill of this stay is reversed`),
     /未连接。[^a-z]*英文原文[^a-z]*甲保险、1,200.50、2027-03-01）。原账单已冲红。$/,
