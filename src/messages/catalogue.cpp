@@ -45,10 +45,11 @@ struct FoundCause {
   Match match;
 };
 
-/// A message states its cause first. Of two patterns at one place, the longer one says more.
+/// A message states its cause first. Of two patterns at one place, the more literal one counts.
 std::optional<FoundCause> find_cause(std::span<const Cause> list, std::string_view message) {
   const auto rank = [](const FoundCause& one) {
-    return std::pair(one.match.position, -std::ssize(one.cause.pattern));
+    return std::tuple(one.match.position, -static_cast<std::int64_t>(one.match.size),
+                      -std::ssize(one.cause.pattern));
   };
   std::optional<FoundCause> best;
   for (const Cause& cause : list) {

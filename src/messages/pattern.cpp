@@ -48,7 +48,7 @@ std::optional<Match> find_pattern(std::string_view pattern, std::string_view mes
   const std::string_view first_name = pattern.starts_with('{') ? take_name(pattern) : "";
   const std::string_view words = take_words(pattern);
   for (std::size_t at = message.find(words); at != kNowhere; at = message.find(words, at + 1)) {
-    Match out{.position = at, .details = {}};
+    Match out{.position = at, .size = words.size(), .details = {}};
     if (!first_name.empty()) {
       out.details.push_back({first_name, last_clause(message.substr(0, at))});
       if (out.details.back().value.empty()) continue;

@@ -14,6 +14,7 @@ struct Detail {
 
 struct Match {
   std::size_t position = 0;  ///< of the pattern's first words
+  std::size_t size = 0;      ///< of these words
   std::vector<Detail> details;
 };
 

@@ -41,7 +41,8 @@ def errors_in(source: str, makers: set[str]) -> Iterator[tuple[int, str]]:
             if depth == 0:
                 break
         whole, message = source[call.start():token.end()], "{}".join(texts)
-        if re.search(r"[a-z] [a-z]+ [a-z]", message) and not TECHNICAL.search(whole) and not re.search(r"(\.|->)(context|message|reason)\b", whole):
+        passes_on = re.search(r"(\.|->)(context|message|reason)\b", whole) or message.startswith(". ")
+        if re.search(r"[a-z] [a-z]+ [a-z]", message) and not passes_on and not TECHNICAL.search(whole):
             yield source.count("\n", 0, call.start()) + 1, message
 
 

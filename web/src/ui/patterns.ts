@@ -28,10 +28,12 @@ export class Cause {
     return this.#expression;
   }
 
-  /** `position` is that of the pattern's first words. */
+  /** `position` and `size` are those of the pattern's first words. */
   find(message: string) {
     const [found] = message.includes(this.#firstWords) ? message.matchAll(this.#compiled) : [];
-    return found && { position: message.indexOf(this.#firstWords, found.index), details: found.groups };
+    return (
+      found && { position: message.indexOf(this.#firstWords, found.index), size: this.#firstWords.length, details: found.groups }
+    );
   }
 
   /** Puts `text` in each place of the pattern. */
@@ -40,11 +42,11 @@ export class Cause {
   }
 }
 
-/** The cause that begins first, and of two the longer one. */
+/** The cause that begins first, and of two the more literal one. */
 export function findCause(causes: Cause[], message: string) {
   const [first] = causes
     .flatMap((cause) => [cause.find(message)].filter((found) => found !== undefined).map((found) => ({ cause, ...found })))
-    .sort((a, b) => a.position - b.position || b.cause.pattern.length - a.cause.pattern.length);
+    .sort((a, b) => a.position - b.position || b.size - a.size || b.cause.pattern.length - a.cause.pattern.length);
   const filled = (text: string) => text.replace(GAP, (gap, name) => first?.details?.[name] ?? gap);
   return first && { zh: filled(first.cause.zh), en: first.cause.en && filled(first.cause.en) };
 }

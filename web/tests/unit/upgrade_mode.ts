@@ -48,7 +48,7 @@ test('a write that needs the upgrade is sent once, and its refusal names no comm
   const { error } = writer.value;
   assert.ok(error);
   language.set('zh');
-  assert.match(describeProblem(error).text, /尚未升级，本次未办理。请安全管理员完成升级/);
+  assert.match(describeProblem(error).text, /本次未办理。网络的协议版本为 3，此功能需要版本 4。请安全管理员发起升级/);
   language.set('en');
   assert.deepEqual(describeProblem(error), { text: REFUSAL.message.replace(/ A security.*/, ''), detail: '' });
 });
