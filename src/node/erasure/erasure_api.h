@@ -133,10 +133,10 @@ struct EraseRecords {
       (std::optional<PersonInput>, person, "whose records; only confirm_destruction needs none"),
       (std::string, form, "number of the signed form; a request needs it", .max = 128),
       (std::optional<std::vector<RecordId>>, records,
-       "only these; without it, the drafts and all that are not doubtful"),
+       "only these; without it, the drafts and all without a warning"),
       (bool, check, "only list the records"),
       (bool, cancel, "drop the tasks that are not done"),
-      (std::string, confirm_destruction, "the doubt about `records` that the caller has decided",
+      (std::string, confirm_destruction, "the warning about `records` that the caller has decided",
        .max = 32),
       (bool, only_drafts, "delete the drafts, and ask for no record"));
   RECORD(Out,

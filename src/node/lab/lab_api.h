@@ -143,7 +143,7 @@ struct ShowLabQuestion {
       (Inline<LabQuestion>, question, ""),
       (std::vector<lab::Label>, doubts,
        "what an approval must accept; only if the caller can approve"),
-      (std::optional<Hash>, fingerprint, "of the doubts, for `accept`; null without any"),
+      (std::optional<Hash>, fingerprint, "of the warnings, for `accept`; null without any"),
       (std::optional<lab::AnswerTable>, table, "if it is answered"),
       (std::optional<lab::AnswerBills>, bills, "of an answer by one amount, with or without age"),
       (Omitted<std::string>, csv, "the table as a file"),
@@ -166,7 +166,7 @@ struct ApproveLabQuestion {
     std::string class_c = {};
     FIELDS(In){
         INPUT(question, "its id, or the first digits", .place = Place::path),
-        INPUT(refuse, "the reason; all members can read it"),
+        INPUT(refuse, "the reason; all institutions can read it"),
         ACCEPT_INPUT,
         INPUT(total, "control total: the year's sum in the accounts, in yuan", .max = 64),
         INPUT(paid_by_basic, "control total: the year's sum in the accounts, in yuan", .max = 64),

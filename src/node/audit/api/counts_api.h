@@ -10,7 +10,7 @@ RECORD(CounterTimesOfInsurer,
     (std::string, insurer_name, "its name"),
     (std::uint64_t, settlements, "claims filed in the month, but none that ended undecided"),
     (std::uint64_t, at_counter, "those whose first payout went to the hospital"),
-    (std::uint64_t, to_person, "those that the program passed to an adjuster"),
+    (std::uint64_t, to_person, "those referred to an adjuster"),
     (std::uint64_t, undecided, "those without a payable decision yet"),
     (std::optional<std::uint64_t>, median_ms, "from the filing to the first such decision"));
 
@@ -70,7 +70,8 @@ struct AuditPseudonyms {
       .path = "/v1/audit/pseudonyms",
       /// An evaluator also gives `questions`, and the `uncounted` periods for which it may lack
       /// counts. `wrong_answers` are those that this node received.
-      .summary = "Questions to this evaluator by institution and day, and wrong answers.",
+      .summary =
+          "Questions to this pseudonym key holder by institution and day, and wrong answers.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
@@ -80,11 +81,11 @@ struct AuditPseudonyms {
       (std::string, month, "such as 2027-03"),
       (bool, is_evaluator, "this institution is one"),
       (std::vector<PseudonymParty>, evaluators, "the present ones"),
-      (std::vector<PseudonymKeys>, keys, "of the evaluators"),
+      (std::vector<PseudonymKeys>, keys, "of the pseudonym key holders"),
       (PseudonymLimits, limits, "for the questions of one institution"),
       (std::vector<PseudonymQuestions>, questions, "by day and institution"),
       (std::vector<UncountedPeriod>, uncounted, "that touch the month"),
-      (std::vector<WrongEvaluation>, wrong_answers, "of evaluators"));
+      (std::vector<WrongEvaluation>, wrong_answers, "of pseudonym key holders"));
 };
 
 }  // namespace baolian::node::v1

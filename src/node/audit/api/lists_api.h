@@ -42,7 +42,7 @@ struct AuditDenials {
   };
   RECORD(In,
       (Inline<AuditWindowInput>, window, ""),
-      (std::optional<InstitutionId>, institution, "only those of its members"),
+      (std::optional<InstitutionId>, institution, "only those of its users"),
       (std::optional<std::string>, record, "only those to this record; 8 digits are enough"));
   RECORD(Out,
       (Inline<AccessCoverage>, coverage, ""),
@@ -163,7 +163,7 @@ struct AuditMembers {
       .path = "/v1/audit/members",
       /// Lists at most 10,000 members of each institution. If its `next` is not null, ask for that
       /// `institution` with `after`.
-      .summary = "The members that were valid in a period.",
+      .summary = "The users that were valid in a period.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
@@ -172,7 +172,7 @@ struct AuditMembers {
       (Inline<AuditWindowInput>, window, ""),
       (std::optional<InstitutionId>, institution, "only this one"),
       (std::optional<std::uint64_t>, limit,
-       "members of each institution; at most 10,000 are given", .is_positive = true),
+       "users of each institution; at most 10,000 are given", .is_positive = true),
       (std::optional<PublicKey>, after, "`next` of `institution` on the previous page"));
   RECORD(Out,
       (Inline<AuditPeriod>, period, ""),
@@ -198,7 +198,7 @@ struct AuditStaffLog {
       (std::optional<std::uint64_t>, limit, "entries; at most 1,000 are given",
        .is_positive = true),
       (std::uint64_t, after, "`next` of the previous page"),
-      (std::optional<std::string>, employee, "a name, or 8 or more digits of a member id"),
+      (std::optional<std::string>, employee, "a name, or 8 or more digits of a user id"),
       (std::string, action, "such as consent"),
       (std::string, about, "a person's number, or an id"),
       (bool, refused, "only refused requests"));

@@ -187,7 +187,7 @@ struct ShowAuditQuestion {
       (NamedPurpose, purpose, "as the chain has it"),
       (std::string, question, "its kind, such as person"),
       (std::string, about, "such as the person's number"),
-      (std::string, reason, "as the member stated it; may be empty"),
+      (std::string, reason, "as the user stated it; may be empty"),
       (Salt, salt, "opens the commitment"),
       (std::string, canonical, "the bytes of the question"),
       (Commitment, commitment, "as the chain has it"));

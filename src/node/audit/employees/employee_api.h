@@ -11,7 +11,7 @@ namespace baolian::node::v1 {
 
 RECORD(EmployeeInput,
     (std::string, employee,
-     "8 or more digits of a member id or reader code; of own staff also the name",
+     "8 or more digits of a user id or reader code; of own staff also the name",
      .is_required = true, .max = 256),
     (std::optional<InstitutionId>, institution,
      "the employer; needed for a reader code that no list of staff here has"),
@@ -58,7 +58,8 @@ struct EmployeeAccesses {
   using In = EmployeeInput;
   RECORD(Out,
       (Inline<EmployeePage>, page, ""),
-      (std::vector<NamedAccess>, accesses, "also refused ones, and a program's for the employee"),
+      (std::vector<NamedAccess>, accesses,
+       "also refused ones, and a service account's for the employee"),
       (std::vector<ReportedRow>, reported, "in the employer's own systems"),
       (std::vector<ReportingSystem>, systems, "of the employer"),
       (std::vector<NamedStaffEntry>, entries, "of the staff log; only of own staff"),

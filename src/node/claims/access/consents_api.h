@@ -54,12 +54,12 @@ struct GiveConsent {
       (std::optional<std::string>, encounter,
        "limits it to this hospital's stay with this number"),
       (std::optional<bool>, per_claim, "is refused; use `encounter`"),
-      (std::optional<bool>, automatic, "programs may read too; default: true"),
+      (std::optional<bool>, automatic, "service accounts may read too; default: true"),
       (bool, attest,
        "without form and code: asks the bureau, which may have the person on a list"),
       (bool, after_revocation, "the clerk has checked that the form is newer than a revocation"),
       (std::optional<std::string>, form,
-       "number of the paper that the person signed; 128 bytes at most"),
+       "number of the form that the person signed; 128 bytes at most"),
       (std::string, guardian, "number of the adult who consents for a minor"),
       (std::string, code, "the person's one-time code"),
       (bool, person_signs, "prepares the operation for the person's own key"));
@@ -98,12 +98,12 @@ struct QueryConsents {
 
 RECORD(FormAsEvidence,
     (std::string, person, "the person's number; may be empty"),
-    (std::string, form, "number of the paper; may be empty"),
+    (std::string, form, "number of the form; may be empty"),
     (Salt, salt, "opens the commitment"),
     (std::string, canonical, "the committed bytes, hexadecimal"),
     (Commitment, commitment, "as on the chain"),
-    (Omitted<std::string>, taken_by, "id of the member who took it down; empty if not known"),
-    (Omitted<PublicKey>, taken_by_key, "that member's key"),
+    (Omitted<std::string>, taken_by, "id of the user who took it down; empty if not known"),
+    (Omitted<PublicKey>, taken_by_key, "that user's key"),
     (Omitted<Salt>, taker_salt, "`salt` is the commitment to that key with it"));
 
 RECORD(ListOfConsent,

@@ -77,12 +77,13 @@ struct CheckNewProposal {
       .in_upgrade_mode = true};
   RECORD(In,
       (std::string, content, "an encoded MembershipPropose, hexadecimal", .is_required = true),
-      (std::optional<std::string>, card, "the text of the card of the institution that it adds"),
+      (std::optional<std::string>, card,
+       "the text of the public key file of the institution that it adds"),
       (std::vector<std::string>, cards,
        "the same for several institutions, in the order of the content"));
   RECORD(Out,
       (Inline<ProposalInWords>, told, ""),
-      (std::string, fingerprint, "of the card or of all cards, to compare; or empty"));
+      (std::string, fingerprint, "of that file or of all public key files, to compare; or empty"));
 };
 
 struct CheckSuspension {
@@ -91,7 +92,7 @@ struct CheckSuspension {
       .path = "/v1/members/*/suspension",
       /// `objection` is null, or says why the member should stay and whether the administrator may
       /// overrule that.
-      .summary = "What speaks against suspending a member.",
+      .summary = "What speaks against suspending a user.",
       .roles = {Role::security_admin},
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
@@ -105,7 +106,7 @@ struct NameMember {
       .method = "POST",
       .path = "/v1/members/*/name",
       /// The name has at most 128 bytes. Only this node stores it.
-      .summary = "Gives a member a name that only this node keeps.",
+      .summary = "Gives a user a name that only this node keeps.",
       .roles = {Role::security_admin},
       .retry = Retry::kept_answer,
       .in_upgrade_mode = true,

@@ -52,7 +52,7 @@ struct ListProducts {
 };
 
 RECORD(CoveredKinds,
-    (std::vector<contracts::ReportKind>, reports, "none = stays, and other kinds by a person"));
+    (std::vector<contracts::ReportKind>, reports, "none = stays, and other kinds manually"));
 
 RECORD(ProductValues,
     (contracts::BothLanguages, name, "for people"),
@@ -66,7 +66,7 @@ RECORD(ProductValues,
     (std::vector<contracts::DeductibleGroup>, groups, "deductibles and tiers"),
     (std::vector<contracts::Liability>, liabilities, "by number"),
     (std::vector<contracts::CodeRange>, excluded_diagnoses,
-     "a person decides on a bill with one of these"));
+     "a bill with one of these goes to manual review"));
 
 RECORD(BenefitTerms,
     (std::uint16_t, liability, "its number"),
@@ -80,12 +80,12 @@ RECORD(ProductTerms,
     (std::optional<std::uint64_t>, person_above_fen, "two persons decide on a payout above it"),
     (std::uint64_t, items_tolerance_fen, "by how much items and total of an invoice may differ"),
     (contracts::PublicSettlementRule, public_settlement,
-     "confirmed: a person decides unless a bureau signed the bill"),
-    (std::vector<CoveredKinds>, kinds, "of bills that each liability covers, in their order"),
+     "confirmed: manual review unless a bureau signed the bill"),
+    (std::vector<CoveredKinds>, kinds, "of bills that each coverage includes, in their order"),
     (bool, order_free, "whether the year's sum is independent of the order of bills"),
-    (std::vector<PayoutCurve>, curves, "of each liability that pays expenses"),
+    (std::vector<PayoutCurve>, curves, "of each coverage that pays expenses"),
     (std::vector<ClassTerms>, classes, "adult and minor if the product names none"),
-    (std::vector<BenefitTerms>, benefits, "of the liabilities that pay a fixed sum"));
+    (std::vector<BenefitTerms>, benefits, "of the coverages that pay a fixed sum"));
 
 struct ShowProduct {
   static constexpr Route kRoute{

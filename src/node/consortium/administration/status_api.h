@@ -16,7 +16,7 @@ RECORD(PeerStatus,
     (std::string, address, "at which this node tries to reach it"),
     (std::optional<Height>, height, "as it reported"),
     (std::optional<std::int64_t>, clock_difference_ms, "its clock minus that of this machine"),
-    (std::optional<std::string>, version, "of its program"),
+    (std::optional<std::string>, version, "of its software"),
     (std::string, problem, "why the last connection or attempt ended"));
 using NamedPeer = Named<"Peer", PeerStatus>;
 
@@ -46,7 +46,7 @@ RECORD(MachineStatus,
     (std::string, reason, "a code, such as behind"),
     (std::string, message, "the reason as a sentence"),
     (std::string, what_to_do, "for the administrator"),
-    (std::string, version, "of the program"),
+    (std::string, version, "of the software"),
     (std::string, commit, "of its source"),
     (TimeMs, time_ms, "the clock of this machine"),
     (std::optional<std::int64_t>, clock_error_ms,

@@ -15,7 +15,7 @@ RECORD(GovernedNode,
     (std::string, replaces, "the key of the node whose place it takes; or empty"),
     (bool, connected, "it is this node, or its institution is connected to it"),
     (std::uint64_t, protocol_version_max,
-     "the newest that its program has, as far as this node knows"));
+     "the newest that its software has, as far as this node knows"));
 
 RECORD(GovernedInstitution,
     (InstitutionId, institution, "its id"),
@@ -50,7 +50,7 @@ RECORD(ListedProposal,
     (std::vector<std::string>, approvals, "names of institutions"),
     (std::vector<std::string>, rejections, "names of institutions"),
     (AnyObject, changes, "the JSON form of its GovernanceChanges"),
-    (contracts::PseudonymChange, pseudonyms, "its change of evaluators or keys"));
+    (contracts::PseudonymChange, pseudonyms, "its change of pseudonym key holders or keys"));
 
 struct ShowGovernance {
   static constexpr Route kRoute{
@@ -104,7 +104,7 @@ struct ListMembers {
       .path = "/v1/members",
       /// `program` is the member's name in the node's keystore, or empty. `name` is empty if none
       /// was given.
-      .summary = "The members of this institution.",
+      .summary = "The users of this institution.",
       .roles = {Role::system_admin, Role::security_admin, Role::audit_admin, Role::compliance,
                 Role::auditor},
       .retry = Retry::runs_again,

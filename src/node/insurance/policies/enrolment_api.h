@@ -22,7 +22,7 @@ struct EnrolLineInput {
 
   FIELDS(EnrolLineInput){
       INPUT(person, "the insured person"),
-      INPUT(form, "number of the paper that the person signed"),
+      INPUT(form, "number of the form that the person signed"),
       NAMED_INPUT("class", premium_class,
                   "id or name; default: the only one that fits the age, or adult"),
       INPUT(from, "first day of cover"),

@@ -46,12 +46,13 @@ RECORD(OfficerPart,
     (RequestId, request_id, "under which to send it"),
     (InstitutionId, institution, "the insurer"),
     (std::string, content_base64, "the prepared operation"),
-    (std::string, forms_base64, "its papers, sealed to the bureau"),
-    (Omitted<std::string>, own_base64, "for balances: the papers that are sealed to the insurer"));
+    (std::string, forms_base64, "its documents, sealed to the bureau"),
+    (Omitted<std::string>, own_base64,
+     "for balances: the documents that are sealed to the insurer"));
 
 RECORD(PreparedChange,
     (Inline<Changed>, changed, ""),
-    (Omitted<OfficerPart>, for_officer, "what an officer of the bureau must sign first"));
+    (Omitted<OfficerPart>, for_officer, "what a clearing centrer of the bureau must sign first"));
 
 RECORD(PremiumInput,
     (std::optional<std::string>, policy, "its id"),
@@ -85,7 +86,7 @@ RECORD(SumsInput,
 RECORD(BalanceInput,
     (std::optional<std::string>, policy, "its id"),
     (std::optional<PersonInput>, person, "in place of `policy`"),
-    (std::vector<SumsInput>, sums, "one for each liability"));
+    (std::vector<SumsInput>, sums, "one for each coverage"));
 
 struct PrepareBalances {
   static constexpr Route kRoute{
@@ -163,7 +164,7 @@ struct ChangeClass {
         NAMED_INPUT("class", premium_class, "id or name of the new class", .is_required = true),
         INPUT(from, "its first day: tomorrow or later", .is_required = true),
         INPUT(code, "the person's one-time code for an end"),
-        INPUT(form, "in place of `code`: number of the form that an officer approves"),
+        INPUT(form, "in place of `code`: number of the form that a clearing centrer approves"),
         INPUT(consent_code, "the person's one-time code for the new policy's consent"),
         INPUT(without_consent_code, "the bureau's list has the person, or the consent follows"),
     };
@@ -173,7 +174,7 @@ struct ChangeClass {
       (bool, has_consent, "its consent has effect"),
       (Omitted<std::uint64_t>, old_premium_fen, "whole premium of the old class"),
       (Omitted<std::uint64_t>, new_premium_fen, "of the new one"),
-      (Omitted<OfficerPart>, for_officer, "what an officer of the bureau must sign first"));
+      (Omitted<OfficerPart>, for_officer, "what a clearing centrer of the bureau must sign first"));
 };
 
 }  // namespace baolian::node::v1

@@ -120,9 +120,10 @@ RECORD(YearAmounts,
     (std::uint64_t, granted_fen, "what the terms give for the year's decided bills"),
     (std::uint64_t, paid_fen, "for these bills, less what came back"),
     (std::uint64_t, unpaid_fen, "decided, but the bank has not paid it"),
-    (std::uint64_t, set_off_fen, "granted, but withheld for overpayments on other bills"),
-    (std::uint64_t, overpayment_fen, "paid and unpaid, less granted"),
-    (std::uint64_t, limit_used_fen, "of the total limit: the grants and the opening balances"));
+    (std::uint64_t, set_off_fen, "approved, but withheld for overpayments on other bills"),
+    (std::uint64_t, overpayment_fen, "paid and unpaid, less approved"),
+    (std::uint64_t, limit_used_fen,
+     "of the total limit: the approved benefits and the opening balances"));
 
 struct ShowPolicy {
   static constexpr Route kRoute{
@@ -143,7 +144,7 @@ struct ShowPolicy {
       (Inline<PolicyRow>, row, ""),
       (std::string, currency, "ISO 4217"),
       (Omitted<std::string>, payee, "the masked number"),
-      (Omitted<std::string>, proposed_payee, "the same, until a second member confirms it"),
+      (Omitted<std::string>, proposed_payee, "the same, until a second user confirms it"),
       (Omitted<Height>, access_height, "the block that records the access"),
       (Inline<std::optional<AccessDenial>>, denial, ""),
       (Omitted<std::uint64_t>, paid_fen, "the total of its payouts that are paid"),
@@ -165,12 +166,12 @@ struct SetPayee {
   RECORD(In,
       (PolicyId, policy, "id of the policy", .place = Place::path),
       (PersonInput, person, "the payee", .is_required = true),
-      (std::string, form, "number of the paper that names the payee; for a proposal",
+      (std::string, form, "number of the form that names the payee; for a proposal",
        .max = ConsentForm::kReferenceBytesMax));
   RECORD(Out,
       (PolicyId, policy, "its id"),
       (std::vector<PolicyId>, policies, "all to which the payee applies"),
-      (OneOf<"proposed|set">, state, "set: a second member has confirmed it"),
+      (OneOf<"proposed|set">, state, "set: a second user has confirmed it"),
       (std::string, payee, "the masked number"),
       (std::uint64_t, orders_changed, "bank orders that go to the new payee"));
 };
@@ -189,7 +190,7 @@ RECORD(ChangeLine,
     (PolicyId, policy, "its id"),
     (Inline<ShownCover>, cover, ""),
     (Omitted<std::string>, reason, "of an end"),
-    (Omitted<std::string>, form, "the paper of an end"),
+    (Omitted<std::string>, form, "the document of an end"),
     (Omitted<std::string>, last_day, "of cover after an end"),
     (Omitted<std::string>, died_on,
      "a date, or `alive`. Whoever signs enters it with `POST /v1/deaths`"),
@@ -208,7 +209,7 @@ struct CheckChange {
       (std::string, kind, "end or balances", .is_required = true),
       (InstitutionId, institution, "the insurer", .is_required = true),
       (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
-      (std::optional<std::string>, forms_base64, "its sealed papers", .is_required = true));
+      (std::optional<std::string>, forms_base64, "its sealed documents", .is_required = true));
   RECORD(Out,
       (std::string, institution_name, "of the insurer"),
       (std::string, currency, "ISO 4217"),
@@ -229,7 +230,7 @@ struct SendChange {
       (std::string, kind, "end or balances", .is_required = true),
       (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
       (std::optional<std::string>, own_base64,
-       "for balances: the papers that are sealed to the insurer"),
+       "for balances: the documents that are sealed to the insurer"),
       (std::optional<std::string>, cosignature, "the officer's; hexadecimal", .is_required = true));
   using Out = Changed;
 };

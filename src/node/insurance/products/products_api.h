@@ -28,7 +28,7 @@ struct PublishProduct {
       (std::optional<std::string_view>, content_base64,
        "the canonical terms; if missing, the product has none"),
       (Inline<PublicationChoices>, choices, ""),
-      (std::vector<std::string>, cosignatures, "one of each sharer; hexadecimal"),
+      (std::vector<std::string>, cosignatures, "one of each co-insurer; hexadecimal"),
       (std::string, content_hash, "not read"),
       (std::optional<std::string>, cover_basis,
        "without terms: which date must be covered; default: discharge"),
@@ -52,7 +52,7 @@ struct ShowRegistration {
       /// A co-insurer cosigns `registration_base64` as countersigner, valid for at most
       /// `signature_ms`. `institution` names the lead insurer, if that is another one. A `share` is
       /// in parts per million.
-      .summary = "What the sharers of a product sign. Stores nothing.",
+      .summary = "What the co-insurers of a product sign. Stores nothing.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,
   };
@@ -74,7 +74,7 @@ struct ShowRegistration {
       (std::string, terms, "the text of the product's file"),
       (std::vector<Sharer>, sharers, "co-insurers, who must sign; the lead pays the rest"),
       (std::optional<std::uint32_t>, own_share, "of this institution; null for the lead insurer"),
-      (bool, may_sign, "the caller may sign for a sharer"),
+      (bool, may_sign, "the caller may sign for a co-insurer"),
       (std::string, registration_base64, "the content of the operation"),
       (std::uint64_t, signature_ms, "how long a signature is valid"));
 };

@@ -80,7 +80,8 @@ struct ShowStatistics {
       .method = "GET",
       .path = "/v1/products/*/statistics",
       /// `payout_ratio` is in parts per million. `parts` are the co-insurers' amounts.
-      .summary = "Insured persons, premium and payouts of a product, and the parts of its sharers.",
+      .summary =
+          "Insured persons, premium and payouts of a product, and the parts of its co-insurers.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .allows_token = true,

@@ -22,7 +22,7 @@ RECORD(ChainOperation,
     (TxHash, transaction, "hash of the signed transaction"),
     (std::string, kind, "empty for an unknown kind or a rejected transaction"),
     (ChainWords, title, "the kind in words"),
-    (std::string, sender_name, "the institution; the key if no member has it"),
+    (std::string, sender_name, "the institution; the key if no institution has it"),
     (bool, is_applied, "false if it was rejected; a recorded denial is applied"));
 
 struct ListChainBlocks {
@@ -57,7 +57,7 @@ struct ShowChainBlock {
        "institutions in that certificate; the key of a removed node"),
       (std::uint64_t, validators, "how many could sign"),
       (std::vector<ChainOperation>, operations, "at most 100"),
-      (std::uint64_t, withheld, "operations of this page that the member may not see"),
+      (std::uint64_t, withheld, "operations of this page that the user may not see"),
       (std::optional<std::uint64_t>, next_from, "for further operations"));
 };
 
@@ -95,8 +95,8 @@ struct SearchChain {
   RECORD(Out,
       (std::optional<Height>, block, "the block of this height or hash"),
       (std::optional<std::string>, institution_name,
-       "if it is the id of an institution or of its member"),
-      (std::vector<ChainOperation>, operations, "only those that the member may see"),
+       "if it is the id of an institution or of its user"),
+      (std::vector<ChainOperation>, operations, "only those that the user may see"),
       (bool, lacks_blocks, "the search needed blocks that this node does not have"),
       (std::optional<Height>, searched_down_to,
        "if the search for a hash has not ended: the lowest block so far"),

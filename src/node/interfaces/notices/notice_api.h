@@ -81,12 +81,12 @@ struct DeliverNotices {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/notices/deliver",
-      .summary = "Records that a clerk has handed notices over or posted them.",
+      .summary = "Records that a clerk has handed notices over or mailed them.",
       .roles = {Role::claims_adjuster, Role::data_officer},
       .retry = Retry::kept_answer};
   RECORD(In,
       (std::vector<Hash>, notices, "1 to 1000"),
-      (std::string, form, "number of the signed receipt or of the posting list", .max = 128));
+      (std::string, form, "number of the signed receipt or of the mailing list", .max = 128));
   using Out = DeliveredNotices;
 };
 

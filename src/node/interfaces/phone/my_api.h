@@ -43,12 +43,12 @@ struct MyAccesses {
   };
   using In = AuditWindowInput;
   RECORD(Row,
-      (TimeMs, time_ms, "of the reading or request"),
+      (TimeMs, time_ms, "of the access or request"),
       (std::optional<Height>, height, "of its block; null: the staff log has it"),
       (std::uint64_t, leaf, "its place in the block"),
       (std::string, outcome, "such as read or denied"),
       (std::string, reader_name, "the institution that read or asked"),
-      (std::vector<std::string>, roles, "of its employee or program"),
+      (std::vector<std::string>, roles, "of its employee or service account"),
       (OneOf<"person|program">, read_by, "who saw the record"),
       (std::string, purpose, "as the reader stated it"),
       (std::string, basis, "the kind of the legal basis"),
@@ -100,13 +100,13 @@ struct MyClaims {
       (std::string, operation, "name of its kind"));
   RECORD(Row,
       (Inline<LetterState>, state, ""),
-      (Omitted<std::string>, reporter_name, "the hospital, unless the claim is in doubt"),
-      (Omitted<TimeMs>, filed_ms, "when it was filed, unless it is in doubt"),
+      (Omitted<std::string>, reporter_name, "the hospital, unless `in_doubt`"),
+      (Omitted<TimeMs>, filed_ms, "when it was filed, unless `in_doubt`"),
       (bool, in_doubt, "the stay may be another person's"),
       (bool, letter_here, "always true"),
       (std::vector<std::uint16_t>, decisions, "numbers of those that are not outdated"),
       (Omitted<std::uint64_t>, payable_fen, "the sum of the newest letter"),
-      (std::vector<Step>, steps, "the oldest first; none if the claim is in doubt"));
+      (std::vector<Step>, steps, "the oldest first; none if `in_doubt`"));
   RECORD(Out,
       (std::vector<Row>, claims, "of the person"),
       (bool, all_hospitals, "false: only the claims of this hospital"));
@@ -139,9 +139,9 @@ struct MyLetter {
       (Omitted<std::uint64_t>, billed_fen, "total of the bill"),
       (Omitted<std::uint64_t>, payable_fen, "for the claim in all"),
       (Omitted<std::uint64_t>, granted_fen, "before anything is set off"),
-      (Omitted<std::uint64_t>, set_off_fen, "granted, but not paid"),
+      (Omitted<std::uint64_t>, set_off_fen, "approved, but not paid"),
       (Omitted<std::uint64_t>, kept_fen, "overpayment of the claim"),
-      (std::vector<Line>, lines, "the parts of the bill that are not granted"));
+      (std::vector<Line>, lines, "the parts of the bill that are not approved"));
 };
 
 struct MyReminders {

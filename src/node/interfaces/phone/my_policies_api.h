@@ -24,7 +24,7 @@ RECORD(OwnLiability,
     (std::string, name, "in Chinese"),
     (std::string, name_en, "in English"),
     (std::uint64_t, limit_fen, "of a policy year"),
-    (Omitted<std::uint64_t>, deductible_fen, "several liabilities may share it"));
+    (Omitted<std::uint64_t>, deductible_fen, "several coverages may share it"));
 
 RECORD(OwnPolicy,
     (PolicyId, policy, "its id"),

@@ -17,7 +17,7 @@ struct AdmitPhone {
   RECORD(In,
       (PersonInput, person, "whose phone it is", .is_required = true),
       (PublicKey, key, "from the code that the phone shows", .is_required = true),
-      (std::string, form, "number of the paper that the person signed; 128 bytes at most",
+      (std::string, form, "number of the form that the person signed; 128 bytes at most",
        .is_required = true));
   RECORD(Out,
       (bool, registered, "the person has this key already"),
@@ -68,7 +68,7 @@ struct RemovePhone {
   };
   RECORD(In,
       (PersonInput, person, "whose keys", .is_required = true),
-      (std::string, form, "number of the paper that the person signed; 128 bytes at most",
+      (std::string, form, "number of the form that the person signed; 128 bytes at most",
        .is_required = true));
   RECORD(Out,
       (std::uint64_t, removed, "keys"),

@@ -21,7 +21,7 @@ struct MakeToken {
       .in_upgrade_mode = true,
   };
   RECORD(In,
-      (MemberId, member, "the program for which it stands", .is_required = true),
+      (MemberId, member, "the service account for which it stands", .is_required = true),
       (std::string, name, "for people; 1 to 128 bytes", .is_required = true),
       (std::vector<std::string>, routes, "1 to 64 that it may call", .is_required = true),
       (std::string, to, "its last day, in 366 days at most", .is_required = true),
@@ -35,7 +35,7 @@ struct MakeToken {
 RECORD(ShownToken,
     (TokenId, id, "its id"),
     (std::string, name, "for people"),
-    (MemberId, member, "the program for which it stands"),
+    (MemberId, member, "the service account for which it stands"),
     (std::vector<std::string>, routes, "that it may call"),
     (std::vector<std::string>, networks, "from which it may come"),
     (std::string, to, "its last day"),

@@ -101,7 +101,7 @@ struct TakeOverPersonKeys {
       .method = "POST",
       .path = "/v1/person-keys/take-over",
       /// The keys that `member` registered then work for as long as the caller is a data officer.
-      .summary = "Lets the caller answer for the keys that another member registered.",
+      .summary = "Lets the caller answer for the keys that another user registered.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
   };
@@ -122,7 +122,7 @@ struct RemovePersonKey {
   RECORD(In,
       (PublicKey, key, "the person's key", .place = Place::path),
       (std::optional<std::string>, form,
-       "number of the paper that the person signed; 128 bytes at most"));
+       "number of the form that the person signed; 128 bytes at most"));
   using Out = WriteReceipt;
 };
 
@@ -142,7 +142,7 @@ struct RegisterPersonKey {
       (std::optional<std::string>, audience, "default: care"),
       (std::optional<PublicKey>, key, "needed: the person's key"),
       (std::optional<std::string>, form,
-       "number of the paper that the person signed; 128 bytes at most"),
+       "number of the form that the person signed; 128 bytes at most"),
       (std::string, code, "the person's one-time code"),
       (bool, person_signs, "not read: the key always signs"));
   RECORD(Out,

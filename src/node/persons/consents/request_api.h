@@ -8,7 +8,7 @@ namespace baolian::node::v1 {
 
 RECORD(EvidenceInput,
     (std::optional<std::string>, form,
-     "number of the paper that the person signed; 128 bytes at most"),
+     "number of the form that the person signed; 128 bytes at most"),
     (std::optional<std::string>, code, "the person's one-time code"),
     (bool, person_signs, "prepares the operation for the person's own key"),
     (bool, employee_signs, "prepares the operation for the caller's own key"));

@@ -48,8 +48,9 @@ struct FindRecords {
   RECORD(Out,
       (Height, height, "at which the question is recorded"),
       (std::vector<PatientRecord>, records, "the newest first"),
-      (bool, lacks_evaluators, "the evaluators do not answer, so some years were not searched"),
-      (bool, lacks_old_key, "records from before the evaluators were not searched"),
+      (bool, lacks_evaluators,
+       "the pseudonym key holders do not answer, so some years were not searched"),
+      (bool, lacks_old_key, "records from before the pseudonym key holders were not searched"),
       (std::uint64_t, corrected,
        "records left out because their report was reversed or corrected"),
       (std::uint64_t, erased, "records left out because they are erased"),
@@ -104,7 +105,7 @@ struct Treatment {
 
 RECORD(EmergenciesOfMember,
     (MemberId, member, "the doctor, whose name only the hospital knows"),
-    (std::uint64_t, accesses, "granted requests, and reads of copies"),
+    (std::uint64_t, accesses, "granted requests, and accesses to copies"),
     (std::uint64_t, records, "different ones"));
 
 RECORD(EmergenciesOfHospital,

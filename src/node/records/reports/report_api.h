@@ -16,7 +16,7 @@ RECORD(LogSystemInput, (std::string, system, "name of the system", .place = Plac
 
 RECORD(LogSenderInput,
     (std::string, encoding, "of a text without a byte-order mark, such as GB18030"),
-    (std::string, sender, "whose saved options apply; default: the member's"));
+    (std::string, sender, "whose saved options apply; default: the user's"));
 
 RECORD(LogFileInput,
     (std::string, columns, "as the option --columns"),
@@ -67,7 +67,7 @@ struct SendStaffLogins {
   using In = LogFileInput;
   RECORD(Out,
       (std::uint64_t, logins, "in the list"),
-      (std::vector<std::string>, notes, "about unknown members, and logins that change hands"),
+      (std::vector<std::string>, notes, "about unknown users, and logins that change hands"),
       (std::vector<std::string>, left_out, "sheets, rows and columns"));
 };
 

@@ -54,7 +54,7 @@ struct FetchHomeLetters {
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
         INPUT(language, "zh or en; default: zh"),
-        INPUT(form, "number of the paper on which the person signed for the letters",
+        INPUT(form, "number of the form on which the person signed for the letters",
               .max = regions::kFormBytesMax),
     };
   };
@@ -67,7 +67,7 @@ RECORD(WaitingExport,
     (EncounterId, stay, "its id"),
     (std::string, region, "the code of its home"),
     (TimeMs, since_ms, "when it began to wait"),
-    (OneOf<"office|clerk">, waits_for, "clerk: the office has rejected the bill"));
+    (OneOf<"office|clerk">, waits_for, "clerk: the clearing centre has rejected the bill"));
 
 struct ListRegions {
   static constexpr Route kRoute{
@@ -80,17 +80,17 @@ struct ListRegions {
   };
   using In = NoInputs;
   RECORD(Out,
-      (ChainId, chain_id, "of this node; a home is any other region with an office"),
+      (ChainId, chain_id, "of this node; a home is any other region with a clearing centre"),
       (std::vector<node::regions::Region>, regions, "by code"),
       (std::vector<WaitingExport>, waiting, "the oldest first"),
       (std::optional<node::regions::Region>, own_entry,
-       "at an office: what the directories of other regions need"));
+       "at a clearing centre: what the directories of other regions need"));
 };
 
 RECORD(StayDifference,
     (EncounterId, stay, "its id"),
-    (std::string, stay_number, "as in the split"),
-    (std::int64_t, credited_fen, "to the hospital, by the office's last split"),
+    (std::string, stay_number, "as in the settlement breakdown"),
+    (std::int64_t, credited_fen, "to the hospital, by the clearing centre's last breakdown"),
     (std::int64_t, in_accounts_fen, "the sum of its rows in all months"));
 
 struct RegionAccount {
@@ -112,17 +112,18 @@ struct RegionAccount {
   FIELDS(RegionAccount){
       FIELD(party, kAnyLength, "names the other side; empty if the hospital is not known"),
       FIELD(region, kAnyLength, "its code"),
-      FIELD(name, kAnyLength, "of the home, or at an office of the hospital"),
-      FIELD(sum_fen, "what the office owes; negative: what the hospital owes; null: not known"),
+      FIELD(name, kAnyLength, "of the home, or at a clearing centre of the hospital"),
+      FIELD(sum_fen,
+            "what the clearing centre owes; negative: what the hospital owes; null: not known"),
       FIELD_AS(OneOf<"unknown|open|due|overdue|paid|nothing_due">, state,
                "open: the month runs; unknown: the sum is not known to be complete"),
-      FIELD(may_lack_stays, "the office has rows whose hospital it does not know"),
-      FIELD(failure, kAnyLength, "why the office gave no answer now; empty if it did"),
+      FIELD(may_lack_stays, "the clearing centre has rows whose hospital it does not know"),
+      FIELD(failure, kAnyLength, "why the clearing centre gave no answer now; empty if it did"),
       FIELD(as_of_ms, "time of the sum"),
       FIELD(paid_fen, "what the noted transfers have paid in all"),
       FIELD(reference, kAnyLength, "of that transfer"),
       FIELD(rows, kAnyLength, "the decisions behind the sum"),
-      FIELD(signed_answer, kAnyLength, "at a hospital: the office's answer, as it came"),
+      FIELD(signed_answer, kAnyLength, "at a hospital: the clearing centre's answer, as it came"),
       FIELD(differences, kAnyLength, "at a hospital: stays for which this sum may be wrong"),
   };
 };
@@ -139,7 +140,8 @@ struct ListRegionAccounts {
       .method = "GET",
       .path = "/v1/regions/accounts",
       /// A hospital's node asks each home to which it has exported a stay.
-      .summary = "What offices and hospitals of different regions owe each other for a month.",
+      .summary =
+          "What clearing centres and hospitals of different regions owe each other for a month.",
       .roles = {Role::data_officer, Role::compliance},
       .retry = Retry::runs_again,
       .records_access = true,
@@ -163,7 +165,7 @@ struct NoteRegionTransfer {
       (std::string, party, "`party` or `name` of the account", .is_required = true),
       (std::string, reference, "of the bank", .is_required = true, .max = 128),
       (std::optional<std::uint64_t>, amount_fen, "what was transferred for this month in all"),
-      (bool, hospital_pays, "that amount went from the hospital to the office"));
+      (bool, hospital_pays, "that amount went from the hospital to the clearing centre"));
   using Out = RegionAccountList;
 };
 

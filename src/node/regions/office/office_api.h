@@ -13,7 +13,7 @@ struct SendToOffice {
       .method = "POST",
       .path = "/v1/regions/messages",
       /// Only the node of a hospital sends it. The evidence takes the place of a signature.
-      .summary = "Gives the office of this region a message from another region.",
+      .summary = "Gives this region's clearing centre a message from another region.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
   };

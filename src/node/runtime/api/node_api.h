@@ -59,7 +59,7 @@ struct ListRoutes {
       (std::string, summary, "what it does"),
       (bool, records_access, "the access is recorded"),
       (bool, allows_token, "a token may list it"),
-      (std::vector<NamedRole>, roles, "a member needs one of them"));
+      (std::vector<NamedRole>, roles, "a user needs one of them"));
   RECORD(Out, (std::vector<Row>, routes, "this one first"));
 };
 

@@ -8,7 +8,7 @@ namespace baolian::node::v1 {
 /// The members `encoding` and `sender` of a request with a file.
 #define SENDER_INPUTS                                                                 \
   INPUT(encoding, "of a text without a byte-order mark, such as GB18030", .max = 32), \
-      INPUT(sender, "whose saved options apply; default: the member's", .max = 255)
+      INPUT(sender, "whose saved options apply; default: the user's", .max = 255)
 
 inline constexpr Roles kSenderKeepers = {Role::data_officer, Role::claims_adjuster, Role::attestor};
 
@@ -37,7 +37,7 @@ struct Sender {
 
   FIELDS(Sender){
       FIELD(name, at_most(255),
-            "also the host in its syslog messages, or its log program's system"),
+            "also the host in its syslog messages, or its log adapter's system"),
       FIELD(encoding, at_most(32), "of all its files; empty: none is saved"),
       FIELD(members, at_most(1'000), "whose files are this sender's unless they name another"),
       FIELD(layouts, at_most(20), "one for each heading and purpose"),

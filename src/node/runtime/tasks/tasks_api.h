@@ -39,7 +39,7 @@ struct ListTasks {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/tasks",
-      .summary = "The open tasks of the member's roles.",
+      .summary = "The open tasks of the user's roles.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .allows_token = true,

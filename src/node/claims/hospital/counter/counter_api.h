@@ -76,9 +76,9 @@ struct Stay {
       FIELD(erased, "its bill was erased; the amounts stay"),
       OMITTED_FIELD(sent_to, "name of the region that settles it; its claims are on that chain"),
       OMITTED_FIELD(patient_name, "as on the bill, if the access is recorded; may be empty"),
-      OMITTED_FIELD(sheet_code, "with a split: the verification code of its settlement sheet"),
-      OMITTED_FIELD(receipt_tag, "with the split of one stay: changes with its receipt"),
-      OMITTED_FIELD(paid_back_fen, "refunds and corrections since the receipt last rose"),
+      OMITTED_FIELD(sheet_code, "with a breakdown: the verification code of its settlement sheet"),
+      OMITTED_FIELD(receipt_tag, "with one stay's breakdown: changes with the amount collected"),
+      OMITTED_FIELD(paid_back_fen, "refunds and corrections since the amount collected last rose"),
   };
 };
 
@@ -227,7 +227,7 @@ struct Settle {
         INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
               .max = kSplitWaitMaxMs),
         INPUT(refund, "what the hospital pays back in all, minor units"),
-        INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
+        INPUT(confirm_refund, "confirms a refund that lowers the amount collected"),
         ACCEPT_INPUT,
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_FIELDS(home),
@@ -267,7 +267,7 @@ struct Reverse {
               .max = kSplitWaitMaxMs),
         INPUT(refund_fen, "what the hospital pays back in all", .max = contracts::kExpenseMax),
         INPUT(wrong_person, "the bill was reported for the wrong person"),
-        INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
+        INPUT(confirm_refund, "confirms a refund that lowers the amount collected"),
         INPUT(bill_version, "that it cancels, by default 1; `request_conflict` for another one"),
         ACCEPT_INPUT,
     };
@@ -282,7 +282,7 @@ struct Leave {
       /// The total is `paid_fen` less `paid_out_fen`; without both, what `settle` answered. The
       /// node can refuse with `receipt_missing`, and stop with `confirmation_needed`,
       /// `receipt_above_bill` or `refund_differs`.
-      .summary = "Lets the patient go, and records what the patient paid or got back.",
+      .summary = "Checks the patient out, and records the payment or refund.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
       .is_known_by_content = true,
@@ -308,7 +308,8 @@ struct Leave {
         INPUT(above_bill, "confirms a payment above the bill"),
         INPUT(confirm_refund, "confirms a refund above what is due for a stay of another region"),
         ACCEPT_INPUT,
-        INPUT(receipt_tag, "as the clerk saw it; `request_conflict` if the receipt has changed"),
+        INPUT(receipt_tag,
+              "as the clerk saw it; `request_conflict` if the amount collected has changed"),
         INPUT(wrong_person_paid_fen, "the part of the total that a wrongly named person has paid",
               .max = contracts::kExpenseMax),
         INPUT(wrong_person_paid_out_fen, "the part that this person has collected",
@@ -317,7 +318,7 @@ struct Leave {
   };
   RECORD(Out,
       (Inline<Split>, split, ""),
-      (Omitted<bool>, unchanged, "true: this receipt was recorded before, so no money was booked"));
+      (Omitted<bool>, unchanged, "true: this payment was recorded before, so no money was booked"));
 };
 
 struct ListStays {
@@ -338,7 +339,7 @@ struct ListStays {
     std::optional<std::string> after = {};
 
     FIELDS(In){
-        INPUT(state, "waiting: for a claim; open: with open points at the counter"),
+        INPUT(state, "waiting: for a claim; open: with tasks at the counter"),
         INPUT(limit, "rows of a page, at most 1000", .is_positive = true),
         INPUT(after, "`next` of the page before"),
     };
@@ -371,7 +372,7 @@ struct FindStays {
   RECORD(Out,
       (std::vector<Stay>, stays, "the newest first"),
       (std::nullptr_t, next, "there is only one page"),
-      (Omitted<bool>, code_holds, "with `code`: it is that of the split as it stands now"));
+      (Omitted<bool>, code_holds, "with `code`: it is that of the breakdown as it stands now"));
 };
 
 struct ShowStay {

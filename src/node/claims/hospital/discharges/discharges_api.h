@@ -9,7 +9,7 @@ namespace baolian::node::v1 {
 RECORD(BillFileInput,
     (bool, base_cost_item, "adds an item for the part of the total that no item explains"),
     (std::string, encoding, "of a text without a byte-order mark, such as GB18030"),
-    (std::string, sender, "whose saved options apply; default: the member's"),
+    (std::string, sender, "whose saved options apply; default: the user's"),
     (std::string, draft_id, "takes this draft in place of a file; the body is then {}"),
     (std::optional<std::uint64_t>, bill_version, "the reported version that it replaces"));
 
@@ -79,7 +79,7 @@ struct ReportDischarges {
       (std::optional<std::uint64_t>, paid, "in fen: what the patient has paid in all"),
       (std::optional<std::uint64_t>, refund, "in fen: what goes back to patient and insurers"),
       (bool, above_bill, "confirms a payment above the bill"),
-      (bool, confirm_refund, "confirms a refund that lowers the recorded receipt"),
+      (bool, confirm_refund, "confirms a refund that lowers the amount collected"),
       (std::optional<Hash>, accept, "the `fingerprint` of one rejected stay, or of the error"));
   RECORD(Out,
       (std::vector<NamedDischarge>, discharges, "what came of each stay"),

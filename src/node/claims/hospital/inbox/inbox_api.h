@@ -60,7 +60,7 @@ struct ListRejectedStays {
   RECORD(Row,
       (Hash, id, "the `fingerprint` of its task"),
       (std::string, number, "of the stay, as written"),
-      (std::string, code, "its first fault or error"),
+      (std::string, code, "its first validation error, or why it failed"),
       (TimeMs, arrived_ms, "time of the task's newest fact"));
   RECORD(Out, (std::vector<Row>, stays, "the oldest first"));
 };

@@ -53,7 +53,7 @@ struct ListCases {
        .is_positive = true),
       (std::optional<std::string>, after, "`next` of the page before"),
       (bool, amounts, "adds the amounts, and records the access"),
-      (std::optional<ClaimId>, claim, "only the cases of this claim"));
+      (std::optional<ClaimId>, claim, "only the tasks of this claim"));
   RECORD(Out,
       (std::vector<NamedCase>, cases, "of this page, by deadline"),
       (std::optional<std::string>, next, "`after` of the next page; null at the end"),

@@ -13,9 +13,9 @@ RECORD(OverpaidAmounts,
     (std::uint64_t, unpaid_fen, "the open bank orders"));
 
 RECORD(Overpayment,
-    (ClaimId, claim, "that has the case"),
+    (ClaimId, claim, "that has the task"),
     (PolicyId, policy, "of that claim"),
-    (std::string, kind, "of the case: overpayment, money_kept or year_differs"),
+    (std::string, kind, "of the task: overpayment, money_kept or year_differs"),
     (std::string, reporter_name, "the hospital of that claim"),
     (Inline<std::optional<OverpaidAmounts>>, amounts, ""));
 
@@ -24,7 +24,7 @@ struct ListOverpayments {
       .method = "GET",
       .path = "/v1/overpayments",
       /// A row has no amounts if the chain denies the access to its claim.
-      .summary = "The overpayments whose cases are open.",
+      .summary = "The overpayments whose tasks are open.",
       .roles = {Role::claims_adjuster, Role::compliance},
       .retry = Retry::runs_again,
       .records_access = true,
@@ -66,7 +66,7 @@ struct RecomputePolicy {
         INPUT(policy, "id of the policy", .place = Place::path),
         ACCEPT_INPUT,
         INPUT(paid_outside_fen,
-              "paid outside the network and not booked yet; a year with a closed case needs it"),
+              "paid outside the network and not booked yet; a year with a closed task needs it"),
         INPUT(collected_outside_fen, "the same for money that was collected"),
         INPUT(correction, "why money that was stated earlier needs no booking"),
     };

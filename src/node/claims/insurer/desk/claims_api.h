@@ -200,7 +200,7 @@ struct SupplementClaim {
       .method = "POST",
       .path = "/v1/claims/*/supplement",
       /// Works only at the claim's insurer, its hospital and a bureau.
-      .summary = "Adds a paper to a claim.",
+      .summary = "Adds a supporting document to a claim.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
       .retry = Retry::by_operation,
       .allows_token = true,
@@ -213,7 +213,7 @@ struct SupplementClaim {
   RECORD(Out,
       (Inline<WriteReceipt>, written, ""),
       (Omitted<ClaimId>, claim, "its id"),
-      (Omitted<RecordId>, record, "id of the paper"));
+      (Omitted<RecordId>, record, "id of the supporting document"));
 };
 
 RECORD(RecomputedDecision,
@@ -260,7 +260,7 @@ struct DeliverLetter {
       (std::optional<std::uint64_t>, decision, "its number; default: the first letter that waits",
        .max = UINT16_MAX),
       (std::optional<std::string>, language, "zh or en; default: zh"),
-      (std::optional<std::string>, form, "reference of the paper that the person signed",
+      (std::optional<std::string>, form, "reference of the form that the person signed",
        .max = ConsentForm::kReferenceBytesMax));
   RECORD(Out,
       (ClaimId, claim, "its id"),
@@ -374,14 +374,14 @@ struct SignDecision {
   RECORD(Out,
       (Inline<std::optional<WriteReceipt>>, written, ""),
       (OneOf<"decided|signed|another_person_must_sign">, outcome, "of this signature"),
-      (Omitted<std::string>, waits_for, "why a signed decision is not posted yet"));
+      (Omitted<std::string>, waits_for, "why a signed decision is not on the chain yet"));
 };
 
 struct PassToPerson {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/to-person",
-      .summary = "Takes a claim from the program.",
+      .summary = "Takes a claim into manual review.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::kept_answer,
   };
@@ -401,7 +401,7 @@ struct CloseCase {
       /// or `bill_corrected`, or else the only case. A case that holds a bank order needs
       /// `pay_in_full`. After `bill_corrected`, the node holds the claim's letters until
       /// `same_person` is true.
-      .summary = "Ends a case that no decision ends, with a note.",
+      .summary = "Ends a task that no decision ends, with a note.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::kept_answer,
   };
@@ -430,7 +430,7 @@ struct CloseCase {
         FIELD(claim, "as in the path"),
         field("case", &Self::state, kAnyLength, "closed"),
         OMITTED_FIELD(same_person, "for a corrected bill: as in the request"),
-        OMITTED_FIELD(closed, "for a case of a payout: its name"),
+        OMITTED_FIELD(closed, "for a task of a payout: its name"),
     };
   };
 };
@@ -491,8 +491,8 @@ struct ProposeDecision {
         INLINE_FIELDS(ruling),
         INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
         INPUT(content_hash, "of an earlier proposal, in place of a ruling"),
-        INPUT(with_bill, "adds the bill and the ids of its papers"),
-        INPUT(stops_at_doubt, "for a caller who will sign: a doubt or a stop needs `accept`"),
+        INPUT(with_bill, "adds the bill and the ids of its supporting documents"),
+        INPUT(stops_at_doubt, "for a caller who will sign: a warning or a stop needs `accept`"),
         ACCEPT_INPUT,
     };
   };
@@ -531,7 +531,7 @@ struct ShowSignedProposal {
   };
   RECORD(In,
       (Hash, proposal, "its `content_hash`", .place = Place::path),
-      (bool, with_bill, "adds the bill and the ids of its papers"),
+      (bool, with_bill, "adds the bill and the ids of its supporting documents"),
       (std::uint64_t, access, "`access_height` of an earlier answer, to go on under that access"));
   using Out = ProposedDecision;
 };

@@ -17,7 +17,7 @@ RECORD(ListedLetter,
     (ClaimId, claim, "its id"),
     (std::uint64_t, decision, "its number"),
     (std::string, person, "the end of the ID number"),
-    (OneOf<"papers|decision">, about, "it asks for papers, or explains a decision"),
+    (OneOf<"papers|decision">, about, "it asks for supporting documents, or explains a decision"),
     (bool, held, "the bill was corrected too late"),
     (std::optional<TimeMs>, due_ms, "its deadline; null: none"));
 using NamedLetter = Named<"Letter", ListedLetter>;

@@ -12,7 +12,7 @@ RECORD(Payout,
     (std::uint64_t, benefit_fen, "the part that is a fixed benefit"),
     (OneOf<"person|hospital">, payee, "who gets the payout"),
     (Omitted<std::uint64_t>, granted_fen, "what the terms give; since protocol version 4"),
-    (Omitted<std::uint64_t>, set_off_fen, "granted, but withheld for overpayments on other bills"),
+    (Omitted<std::uint64_t>, set_off_fen, "approved, but withheld for overpayments on other bills"),
     (Omitted<std::string>, cause,
      "bill, payer, cover, year, money, review or repayment_cancelled"),
     (Omitted<std::uint64_t>, year_overpayment_fen,
@@ -34,8 +34,8 @@ RECORD(VersionPayout,
     (std::uint64_t, bill_version, "on which it was decided"));
 
 RECORD(Deciders,
-    (TimeMs, decided_ms, "when it was posted"),
-    (std::vector<MemberId>, adjusters, "who signed it; empty: the program decided"));
+    (TimeMs, decided_ms, "when it was put on the chain"),
+    (std::vector<MemberId>, adjusters, "who signed it; empty: decided automatically"));
 
 RECORD(PayoutCheck,
     (std::string, what, "was checked"),

@@ -98,7 +98,7 @@ struct ListedFlag {
       FIELD(act, "a stop holds the payment"),
       FIELD(state, "open, or the result"),
       FIELD(opened_ms, "when the node found it"),
-      FIELD(due_ms, "a person should have looked by then"),
+      FIELD(due_ms, "it should be reviewed by then"),
       FIELD(overdue, "it is open after that time"),
       FIELD(awaits_correction, "a confirmed mark on a bill that the hospital can still correct"),
       OMITTED_FIELD(claim, "of a bill"),
@@ -109,7 +109,7 @@ struct ListedFlag {
       OMITTED_FIELD(member_name, "the name, or else the login or the first digits of the id"),
       OMITTED_FIELD(day, "on which the accesses began"),
       OMITTED_FIELD(closed_ms, "when it was closed"),
-      OMITTED_FIELD(closed_by, "missing if the program closed it"),
+      OMITTED_FIELD(closed_by, "missing if it was closed automatically"),
       OMITTED_FIELD(closed_by_name, "the name, or else the first digits of the id"),
   };
 };
@@ -153,7 +153,7 @@ constexpr auto enum_names(ClosingBar) {
 }
 
 RECORD(FlagAmounts,
-    (std::uint64_t, in_doubt_fen, "the part of the bill that is in doubt"),
+    (std::uint64_t, in_doubt_fen, "the part of the bill that is in question"),
     (std::uint64_t, at_risk_fen, "at most what the decision would add to the payout"),
     (std::uint64_t, saved_fen, "what the stay was paid less after the stop"),
     (std::string, currency, "ISO 4217"));
@@ -188,8 +188,8 @@ struct ShowFlag {
       (Omitted<std::string>, emergency_reason, "as the doctor stated it"),
       (std::string, closing_reason, "as entered; may be empty"),
       (std::optional<ClosingBar>, cannot_close,
-       "why this member cannot close it; null: the member can"),
-      (Height, access_height, "the block that records this look; 0: the staff log does"));
+       "why this user cannot close it; null: the user can"),
+      (Height, access_height, "the block that records this access; 0: the staff log does"));
 };
 
 enum class FlagResult : std::uint8_t { confirmed = 1, unfounded };
@@ -238,8 +238,8 @@ RECORD(FlagsOfHospital,
     (Inline<FlagCounts>, counts, ""));
 
 RECORD(FlagsOfMember,
-    (std::optional<MemberId>, member, "who closed the flags; null: the program"),
-    (std::string, name, "of the member, or else the first digits of the id"),
+    (std::optional<MemberId>, member, "who closed the flags; null: closed automatically"),
+    (std::string, name, "of the user, or else the first digits of the id"),
     (Inline<FlagCounts>, counts, ""));
 
 struct GetRiskReport {
