@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the manual's links with their headings, its word budgets, and that no guide names a version."""
+"""Checks the manual's links with their headings, its word budgets, and that no guide names a version or uses a private word."""
 import pathlib
 import re
 import sys
@@ -17,6 +17,11 @@ WORDS_MAX = {("README.md",): 600, ("CHANGELOG.md",): 1_500, ("docs/dev/architect
 HISTORY = ("CHANGELOG.md", "docs/operate/upgrade.md")
 GUIDES = (*MANUAL, "README.zh.md", "docs/zh/**/*.md")
 VERSION = re.compile(r"(?i)\bversions?\s+[1-4]\b|\breleases?\s+0\.\d|第\s*[1-4]\s*版|old-versions\.md")
+# Words of the source code for which the trade has its own (docs/glossary.md). In a guide they may appear only as code.
+PRIVATE = re.compile(r"(?i)\b(?:let\s+go|open\s+(?:amounts?|points?)|sharers?|evaluators?|liabilit(?:y|ies)|members?|offices?|doubt(?:s|ful)?"
+                     r"|(?:the|a)\s+split|(?<!Byzantine\s)faults?(?!\s+toleran))\b|假名|医保经办机构|医保结算后余额|未结事项|成员|名片")
+# Code, the targets of links, and what an evidence file prints: those texts never change.
+VERBATIM = re.compile(r"`[^`]*`|\]\([^)]*\)|证据文件中称“\w+”|仅就一个假名而言完整")
 PAGES = ("*.md", "web/*.md", *(f"{folder}/**/*.md" for folder in ("docs", "examples", "src", "tests", "tools")))
 
 
@@ -48,6 +53,9 @@ def main() -> int:
     findings = [f"{page.relative_to(ROOT)}: {fault}" for pattern in PAGES for page in sorted(ROOT.glob(pattern)) for fault in faults_of(page)]
     guides = {page for pattern in GUIDES for page in ROOT.glob(pattern)} - {ROOT / name for name in HISTORY}
     findings += [f"{page.relative_to(ROOT)}: a guide names \"{found}\"" for page in sorted(guides) for found in VERSION.findall(prose(page))]
+    worded = (guides | {ROOT / name for name in HISTORY}) - {ROOT / "CHANGELOG.md"}  # which names the labels of old releases
+    findings += [f"{page.relative_to(ROOT)}: the private word \"{found}\"" for page in sorted(worded)
+                 for found in PRIVATE.findall(VERBATIM.sub(" ", prose(page)))]
     for patterns, most in WORDS_MAX.items():
         words = sum(len(page.read_text(encoding="utf-8").split()) for pattern in patterns for page in ROOT.glob(pattern))
         if not 0 < words <= most:
