@@ -53,7 +53,7 @@ BENCHMARKS = [
         Figure("30 nodes, 31 accesses a second: an observer receives", "kB/s", rf"download from nodes, kB/s +{NUMBER}"),
         Figure("a validator sends", "kB/s", rf"upload to nodes, kB/s +\S+ +\S+ +{NUMBER}")], False),
     Benchmark("bench/regions.py --settlements 20 --stays 48 --programs $BIN", [
-        Figure("a stay in another region: traffic of the office", "kB", rf"kB to the office: {NUMBER}\n +kB from the office: {NUMBER}"),
+        Figure("a stay in another region: traffic of the clearing centre", "kB", rf"kB to the office: {NUMBER}\n +kB from the office: {NUMBER}"),
         Figure("its processor time", "ms", rf"processor ms of the office: {NUMBER}"),
         Figure("its disk", "kB", rf"kB on the office's disk: {NUMBER}")], False),
 ]

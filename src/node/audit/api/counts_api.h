@@ -68,7 +68,7 @@ struct AuditPseudonyms {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/audit/pseudonyms",
-      /// An evaluator also gives `questions`, and the `uncounted` periods for which it may lack
+      /// A key holder also gives `questions`, and the `uncounted` periods for which it may lack
       /// counts. `wrong_answers` are those that this node received.
       .summary =
           "Questions to this pseudonym key holder by institution and day, and wrong answers.",

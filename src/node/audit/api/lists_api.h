@@ -161,7 +161,7 @@ struct AuditMembers {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/audit/members",
-      /// Lists at most 10,000 members of each institution. If its `next` is not null, ask for that
+      /// Lists at most 10,000 users of each institution. If its `next` is not null, ask for that
       /// `institution` with `after`.
       .summary = "The users that were valid in a period.",
       .roles = kAnyMember,

@@ -90,7 +90,7 @@ struct CheckSuspension {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/members/*/suspension",
-      /// `objection` is null, or says why the member should stay and whether the administrator may
+      /// `objection` is null, or says why the user should stay and whether the administrator may
       /// overrule that.
       .summary = "What speaks against suspending a user.",
       .roles = {Role::security_admin},

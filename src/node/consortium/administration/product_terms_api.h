@@ -92,7 +92,7 @@ struct ShowProduct {
       .method = "GET",
       .path = "/v1/products/*",
       /// `terms.file` is the text of the product file. `curves` give the payout by expense for
-      /// each liability that pays expenses.
+      /// each coverage that pays expenses.
       .summary = "The terms of a product with its payout curves.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

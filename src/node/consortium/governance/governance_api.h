@@ -102,7 +102,7 @@ struct ListMembers {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/members",
-      /// `program` is the member's name in the node's keystore, or empty. `name` is empty if none
+      /// `program` is the user's name in the node's keystore, or empty. `name` is empty if none
       /// was given.
       .summary = "The users of this institution.",
       .roles = {Role::system_admin, Role::security_admin, Role::audit_admin, Role::compliance,

@@ -75,8 +75,8 @@ struct ListFeed {
       /// money was paid. An event has the same `id` on every node, and `after` takes it too.
       /// Without `after`, the feed starts now; `0` is the oldest stored block. A block that the
       /// node no longer has gives `pruned`. A block that it does not have yet gives an empty answer
-      /// with a `note`. The node holds up to 256 requests with `wait_ms`. A member's 33rd ends that
-      /// member's oldest one with an empty answer.
+      /// with a `note`. The node holds up to 256 requests with `wait_ms`. A user's 33rd ends that
+      /// user's oldest one with an empty answer.
       .summary = "Events that concern this institution, in order.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

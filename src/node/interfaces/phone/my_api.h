@@ -31,7 +31,7 @@ struct MyAccesses {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/my/accesses",
-      /// Shows no members or ids. `repeated` counts the accesses of one system within an hour that
+      /// Shows no users or ids. `repeated` counts the accesses of one system within an hour that
       /// a row stands for.
       /// The node records a look at the lists as a question, once in ten minutes. `corrected_stays`
       /// in `left_out` names a hospital that has corrected a stay to another patient.

@@ -13,8 +13,8 @@ struct MakeToken {
       /// Write a route as `GET /v1/claims/*`, and a network as `10.2.0.0/16` or as one address.
       /// Only routes with `allows_token` in `GET /v1/routes` are allowed. The node stores only the
       /// token's SHA-256. A restore brings no tokens back, because an administrator may have ended
-      /// them since. The chain names the token's member for an access. For other writes it names
-      /// the institution, and the staff log names the member (`token use`).
+      /// them since. The chain names the token's user for an access. For other writes it names
+      /// the institution, and the staff log names the user (`token use`).
       .summary = "Makes a token for a system. It is shown only once.",
       .roles = {Role::security_admin},
       .retry = Retry::runs_again,  // the answer is a secret

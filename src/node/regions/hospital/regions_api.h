@@ -11,8 +11,8 @@ struct SendStay {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/stays/*/send",
-      /// Insurers pay the patient by bank. If the office does not answer, the node goes on by
-      /// itself. A bill that the office has rejected is sent again. Faults in the office's preview
+      /// Insurers pay the patient by bank. If the centre does not answer, the node goes on by
+      /// itself. A bill that the centre has rejected is sent again. Errors in the centre's preview
       /// stop the request with `confirmation_needed`.
       .summary = "Sends a reported stay to the region in which the patient is insured.",
       .roles = {Role::data_officer},
@@ -154,7 +154,7 @@ struct NoteRegionTransfer {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/regions/accounts",
-      /// Without `amount_fen`, the present sum must be the one that this member was shown last.
+      /// Without `amount_fen`, the present sum must be the one that this user was shown last.
       .summary = "Notes the bank transfer of one such account.",
       .roles = {Role::data_officer, Role::compliance},
       .retry = Retry::kept_answer,

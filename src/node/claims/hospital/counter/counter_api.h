@@ -196,7 +196,7 @@ struct Settle {
       .method = "POST",
       .path = "/v1/counter/settle",
       /// The file has one stay, and the node records the access to its bill.
-      /// [Faults](../spec/counter.md#faults-of-the-bill) give 409 with `bill_has_faults` and the
+      /// [Errors](../spec/counter.md#faults-of-the-bill) give 409 with `bill_has_faults` and the
       /// list `faults`. After an error, send the same file again. While `receipt_missing` or
       /// `refund_unconfirmed` is true, pay nothing out before `leave` has recorded `paid_fen`.
       /// `total` and `public` are 0 if the node does not know them. If adjusters review a decided
@@ -244,7 +244,7 @@ struct Reverse {
       .method = "POST",
       .path = "/v1/stays/*/reverse",
       /// Reports a version of the bill without invoices, and records the access.
-      /// The answer is the split, as of [settle](#post-v1countersettle).
+      /// The answer is the breakdown, as of [settle](#post-v1countersettle).
       .summary = "Reverses the bill of a stay, and answers who gets what back.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
@@ -379,7 +379,7 @@ struct ShowStay {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/stays/*",
-      /// `{id}` can also be a bill or claim. A data officer also gets the split, unless
+      /// `{id}` can also be a bill or claim. A data officer also gets the breakdown, unless
       /// `amounts=0`; that access is recorded once in 15 minutes.
       .summary = "One stay with the states of its claims; for a data officer, who pays what.",
       .roles = {Role::clinician, Role::data_officer},

@@ -37,10 +37,10 @@ struct ListCases {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/cases",
-      /// The most urgent case comes first. Without `limit`, the answer has all. `case` names an
+      /// The most urgent task comes first. Without `limit`, the answer has all. `case` names an
       /// [adjuster's task](../spec/tasks.md#at-an-insurer). `work` is the same, or `paper_arrived`,
-      /// `second_signature`, `waits_for_colleague` or `waits_for_hospital`. A case `own_stay` can
-      /// have an empty `claim`. While `payouts_checked` is false, cases of payouts may be missing.
+      /// `second_signature`, `waits_for_colleague` or `waits_for_hospital`. A task `own_stay` can
+      /// have an empty `claim`. While `payouts_checked` is false, tasks of payouts may be missing.
       /// Only `amounts=1` adds amounts and records accesses. The amounts count open orders
       /// (`unpaid_fen`) as paid.
       .summary = "The claims that wait for an adjuster.",

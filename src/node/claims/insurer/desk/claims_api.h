@@ -397,8 +397,8 @@ struct CloseCase {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/close-case",
-      /// `{id}` is the stay if the case has no claim. Without `case`, the route ends `money_kept`
-      /// or `bill_corrected`, or else the only case. A case that holds a bank order needs
+      /// `{id}` is the stay if the task has no claim. Without `case`, the route ends `money_kept`
+      /// or `bill_corrected`, or else the only task. A task that holds a bank order needs
       /// `pay_in_full`. After `bill_corrected`, the node holds the claim's letters until
       /// `same_person` is true.
       .summary = "Ends a task that no decision ends, with a note.",
