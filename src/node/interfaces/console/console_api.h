@@ -9,7 +9,7 @@ struct ShowCaller {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/me",
-      .summary = "The member who asks.",
+      .summary = "The user who asks.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .allows_token = true,
@@ -50,7 +50,7 @@ RECORD(ShownFeedEvent,
     (Omitted<std::uint32_t>, policies, "how many the operation names"),
     (Omitted<std::string>, month, "such as 2027-01"),
     (Omitted<std::string>, code, "of a refusal, a missed deadline or a premium"),
-    (Omitted<std::vector<NamedRole>>, roles, "of the member who asked for the record"),
+    (Omitted<std::vector<NamedRole>>, roles, "of the user who asked for the record"),
     (Omitted<OneOf<"person|program">>, read_by, "who reads the record"),
     (Omitted<NamedPurpose>, purpose, "of the access"),
     (Omitted<std::string>, basis, "of the access, such as consent"),
@@ -75,8 +75,8 @@ struct ListFeed {
       /// money was paid. An event has the same `id` on every node, and `after` takes it too.
       /// Without `after`, the feed starts now; `0` is the oldest stored block. A block that the
       /// node no longer has gives `pruned`. A block that it does not have yet gives an empty answer
-      /// with a `note`. The node holds up to 256 requests with `wait_ms`. A member's 33rd ends that
-      /// member's oldest one with an empty answer.
+      /// with a `note`. The node holds up to 256 requests with `wait_ms`. A user's 33rd ends that
+      /// user's oldest one with an empty answer.
       .summary = "Events that concern this institution, in order.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

@@ -13,15 +13,15 @@ struct MakeToken {
       /// Write a route as `GET /v1/claims/*`, and a network as `10.2.0.0/16` or as one address.
       /// Only routes with `allows_token` in `GET /v1/routes` are allowed. The node stores only the
       /// token's SHA-256. A restore brings no tokens back, because an administrator may have ended
-      /// them since. The chain names the token's member for an access. For other writes it names
-      /// the institution, and the staff log names the member (`token use`).
+      /// them since. The chain names the token's user for an access. For other writes it names
+      /// the institution, and the staff log names the user (`token use`).
       .summary = "Makes a token for a system. It is shown only once.",
       .roles = {Role::security_admin},
       .retry = Retry::runs_again,  // the answer is a secret
       .in_upgrade_mode = true,
   };
   RECORD(In,
-      (MemberId, member, "the program for which it stands", .is_required = true),
+      (MemberId, member, "the service account for which it stands", .is_required = true),
       (std::string, name, "for people; 1 to 128 bytes", .is_required = true),
       (std::vector<std::string>, routes, "1 to 64 that it may call", .is_required = true),
       (std::string, to, "its last day, in 366 days at most", .is_required = true),
@@ -35,7 +35,7 @@ struct MakeToken {
 RECORD(ShownToken,
     (TokenId, id, "its id"),
     (std::string, name, "for people"),
-    (MemberId, member, "the program for which it stands"),
+    (MemberId, member, "the service account for which it stands"),
     (std::vector<std::string>, routes, "that it may call"),
     (std::vector<std::string>, networks, "from which it may come"),
     (std::string, to, "its last day"),
