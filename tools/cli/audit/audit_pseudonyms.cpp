@@ -1,38 +1,26 @@
 // How many pseudonyms each institution asked this evaluator for, and wrong answers.
 #include <fmt/format.h>
 
-#include <CLI/CLI.hpp>
-
 #include "cli/audit/audit_query.h"
-#include "cli/runtime/commands.h"
-#include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
+#include "node/audit/api/counts_api.h"
 
 namespace baolian::cli {
 namespace {
 
 using nlohmann::json;
 
-Result<json> ask_pseudonyms(Context& context, const std::string& month) {
-  if (month.find_first_not_of("0123456789-") != std::string::npos) {
-    return fail(Errc::bad_argument, "--month takes a month such as 2027-03");
-  }
-  TRY(ApiClient client, context.connect());
-  return client.request_json("GET",
-                             "/v1/audit/pseudonyms" + (month.empty() ? "" : "?month=" + month));
-}
-
 void print_question_counts(const json& answer) {
-  constexpr std::array kCounts{"persons", "customers", "enrolled", "accesses", "tags", "refused"};
-  std::vector<input::Table::Column> columns = {{"day"}, {"institution"}};
-  for (const char* name : kCounts) columns.push_back({name, input::Align::right});
-  input::Table table(columns);
-  for (const json& row : answer["questions"]) {
-    std::vector<std::string> cells = {text_at(row, "day"), text_at(row, "institution_name")};
-    for (const char* name : kCounts) cells.push_back(std::to_string(number_at(row, name)));
-    table.add_row(std::move(cells));
-  }
-  fmt::print("{}", table.text());
+  print_table(answer, "questions",
+              {"day",
+               {"institution", "institution_name"},
+               "persons",
+               "customers",
+               "enrolled",
+               "accesses",
+               "tags",
+               "refused"});
   print_filled(answer["limits"],
                "limits of a day: persons and accesses {persons:d} each; customers {ahead:d} more "
                "than enrolled; tags {tags:d}\n");
@@ -69,14 +57,13 @@ void print_pseudonyms(const json& answer) {
 }  // namespace
 
 void add_pseudonyms_command(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand(
-      "pseudonyms", "How many pseudonyms each institution asked this evaluator for");
-  command->footer(
-      "An evaluator sees counts, never a number or a pseudonym. An institution that asks for far\n"
-      "more persons than it serves may be trying numbers.\n\n"
-      "Example:\n  baolian audit pseudonyms --month 2027-03");
-  auto* month = add_action<std::string>(*command, context, ask_pseudonyms, print_pseudonyms);
-  command->add_option("--month", *month, "default: this month");
+  add_command<v1::AuditPseudonyms>(
+      group, context,
+      {"pseudonyms", "How many pseudonyms each institution asked this key holder for",
+       "An evaluator sees counts, never a number or a pseudonym. An institution that asks for far\n"
+       "more persons than it serves may be trying numbers.\n\n"
+       "Example:\n  baolian audit pseudonyms --month 2027-03"},
+      print_pseudonyms);
 }
 
 }  // namespace baolian::cli

@@ -17,6 +17,7 @@
 #include "ledger/genesis.h"
 #include "node/audit/api/counts_api.h"
 #include "node/claims/accounts/account_routes.h"
+#include "node/claims/accounts/accounts_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -33,21 +34,14 @@ struct AccountOptions {
   bool is_csv = false;
 };
 
-Result<std::string> month_query(const std::string& month) {
-  if (month.empty()) return std::string();
-  if (!node::read_month(month)) return fail(Errc::bad_argument, "--month is such as 2026-12");
-  return "?month=" + month;
-}
-
 Result<std::string> account_target(const InstitutionId& other, const std::string& month) {
-  TRY(month_query(month.empty() ? "none" : month));
+  if (!node::read_month(month)) return fail(Errc::bad_argument, "--month is such as 2026-12");
   return "/v1/accounts/" + other.hex() + "/" + month;
 }
 
 std::string account_amount(const json& fen, const std::string& currency) {
   if (!fen.is_number()) return "not known";
-  const auto value = fen.get<std::int64_t>();
-  return (value < 0 ? "-" : "") + money(static_cast<std::uint64_t>(std::abs(value)), currency);
+  return signed_money(fen.get<std::int64_t>(), currency);
 }
 
 std::string who_pays(const json& account) {
@@ -71,23 +65,18 @@ constexpr const char* kSumNotKnown =
 
 void print_accounts(const json& answer) {
   const std::string currency = answer.value("currency", "CNY");
-  input::Table table({{"month"},
-                      {"with"},
-                      {"payouts", input::Align::right},
-                      {"the insurer owes", input::Align::right},
-                      {"who pays"},
-                      {"state (" + zone_text() + ")"},
-                      {"reference"}});
-  bool lacks_sum = false;
-  for (const json& one : answer["accounts"]) {
-    table.add_row({text_at(one, "month"), text_at(one, "institution_name"),
-                   std::to_string(number_at(one, "entries")),
-                   account_amount(one["sum_fen"], currency), who_pays(one), account_standing(one),
-                   text_at(one, "reference")});
-    lacks_sum = lacks_sum || one["sum_fen"].is_null();
-  }
-  fmt::print("{}", answer["accounts"].empty() ? "no account\n" : table.text());
-  if (lacks_sum) fmt::print("{}", kSumNotKnown);
+  const auto sum = [&](const json& one) { return account_amount(one["sum_fen"], currency); };
+  print_table(answer, "accounts",
+              {"month",
+               {"with", "institution_name"},
+               {"payouts", "entries"},
+               {"the insurer owes", sum, input::Align::right},
+               {"who pays", who_pays},
+               {"state (" + zone_text() + ")", account_standing},
+               "reference"},
+              "no account\n");
+  const auto lacks_sum = [](const json& one) { return one["sum_fen"].is_null(); };
+  if (std::ranges::any_of(answer["accounts"], lacks_sum)) fmt::print("{}", kSumNotKnown);
 }
 
 /// All pages, the oldest decision first.
@@ -263,15 +252,13 @@ std::string csv_amount(const json& fen, const std::string& currency) {
 void add_account_commands(CLI::App& app, Context& context) {
   CLI::App& group = *add_group(app, "account", "Monthly accounts between insurers and hospitals");
 
-  CLI::App& list = *group.add_subcommand("list", "The sums of our accounts, and who pays");
-  list.footer("Example:\n  baolian account list --month 2026-12");
-  const auto ask_list = [](Context& asking, const AccountOptions& options) -> Result<json> {
-    TRY(const std::string query, month_query(options.month));
-    return asking.get("/v1/accounts" + query);
-  };
-  list.add_option("--month",
-                  add_action<AccountOptions>(list, context, ask_list, print_accounts)->month,
-                  "default: this month, the last one, and all that are not settled");
+  add_command<v1::ListAccounts>(group, context,
+                                {"list",
+                                 "The sums of our accounts, and who pays",
+                                 "Example:\n  baolian account list --month 2026-12",
+                                 {{"--month: such as 2026-12; default: this month, the last one, "
+                                   "and all that are not settled"}}},
+                                print_accounts);
 
   CLI::App& one = *group.add_subcommand("show", "The payouts behind the sum of one account");
   one.footer(

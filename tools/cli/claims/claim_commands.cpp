@@ -117,21 +117,17 @@ void print_claim(const json& claim) {
 }
 
 void print_timeline(const json& answer) {
-  input::Table table({{"time"},
-                      {"ms", input::Align::right},
-                      {"height", input::Align::right},
-                      {"operation"},
-                      {"event"},
-                      {"by"}});
-  std::uint64_t first = 0;
-  for (const auto& entry : answer["entries"]) {
-    const std::uint64_t time = number_at(entry, "time_ms");
-    if (first == 0) first = time;
-    table.add_row({iso_time(time), fmt::format("+{}", time - first),
-                   std::to_string(number_at(entry, "height")), text_at(entry, "operation"),
-                   text_at(entry, "event"), text_at(entry, "institution_name")});
-  }
-  fmt::print("{}", table.text());
+  const auto since_first = [&](const json& entry) {
+    return fmt::format("+{}",
+                       number_at(entry, "time_ms") - number_at(answer["entries"][0], "time_ms"));
+  };
+  print_table(answer, "entries",
+              {{"time", "time_ms:time"},
+               {"ms", since_first, input::Align::right},
+               "height",
+               "operation",
+               "event",
+               {"by", "institution_name"}});
   print_gaps({{"missing", number_at(answer, "first_index_here")}});
 }
 
@@ -164,40 +160,24 @@ void add_bill(CLI::App& group, Context& context) {
 }  // namespace
 
 void print_claims(const json& answer) {
-  constexpr auto kRight = input::Align::right;
-  const std::string currency = exact_text_at(answer, "currency");  // only with amounts
-  std::vector<input::Table::Column> columns = {
-      {"claim"}, {"state"}, {"insurer"}, {"reported by"}, {"filed"}, {"kind"}, {"version", kRight}};
-  std::vector<std::pair<const char*, const char*>> amounts = {
-      {"payout", "payable_fen"}, {"difference", "difference_fen"}, {"kept", "kept_fen"}};
-  const auto has_grant = [](const json& one) { return one.contains("granted_fen"); };
-  if (std::any_of(answer["claims"].begin(), answer["claims"].end(), has_grant)) {
-    amounts = {{"granted", "granted_fen"},
-               {"set off", "set_off_fen"},
-               {"payout", "payable_fen"},
-               {"difference", "difference_fen"},
-               {"overpaid", "kept_fen"}};
+  std::vector<MemberColumn> columns = {"claim",
+                                       {"state", shown_claim_state},
+                                       {"insurer", "insurer_name"},
+                                       {"reported by", "reporter_name"},
+                                       {"filed", "filed_ms:time"},
+                                       "kind",
+                                       "version"};
+  if (!exact_text_at(answer, "currency").empty()) {  // only with amounts
+    const bool has_grants = std::ranges::any_of(
+        answer["claims"], [](const json& one) { return one.contains("granted_fen"); });
+    if (has_grants)
+      columns.insert(columns.end(), {{"approved", "granted_fen"}, {"set off", "set_off_fen"}});
+    columns.insert(columns.end(), {{"payout", "payable_fen"},
+                                   {"difference", "difference_fen"},
+                                   {has_grants ? "overpaid" : "kept", "kept_fen"},
+                                   "payee"});
   }
-  if (!currency.empty()) {
-    for (const auto& one : amounts) columns.push_back({one.first, kRight});
-    columns.push_back({"payee"});
-  }
-  input::Table table(columns);
-  for (const auto& claim : answer["claims"]) {
-    std::vector<std::string> row = {text_at(claim, "claim"),
-                                    shown_claim_state(claim),
-                                    text_at(claim, "insurer_name"),
-                                    text_at(claim, "reporter_name"),
-                                    iso_time(number_at(claim, "filed_ms")),
-                                    text_at(claim, "kind"),
-                                    text_at(claim, "version")};
-    if (!currency.empty()) {
-      for (const auto& one : amounts) row.push_back(money_at(claim, one.second, currency));
-      row.push_back(text_at(claim, "payee"));
-    }
-    table.add_row(std::move(row));
-  }
-  fmt::print("{}", table.text());
+  print_table(answer, "claims", columns);
 }
 
 void add_claim_commands(CLI::App& app, Context& context) {

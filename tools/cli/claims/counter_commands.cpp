@@ -12,11 +12,13 @@
 #include "cli/persons/person_file.h"
 #include "cli/persons/person_key.h"
 #include "cli/records/reported_rows.h"
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/short_ids.h"
 #include "crypto/random.h"
 #include "formats/input/table.h"
 #include "node/claims/hospital/counter/counter_api.h"
 #include "node/interfaces/phone/my_policies_api.h"
+#include "node/interfaces/phone/phones_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -28,24 +30,12 @@ struct CounterOptions {
   std::string id;
   std::string person;
   std::string person_file;
-  std::string form;
   std::string after;
   std::string name;
   std::string code;
   std::string language = "zh";
   bool waiting = false;
   KeyOptions key;
-
-  void add_person(CLI::App& command) {
-    command.add_option("--person", person, "the person's number");
-    command.add_option("--person-file", person_file, "file with that number; - = stdin");
-  }
-  Result<json> post_about_person(Context& context, const std::string& target,
-                                 json body = json::object()) const {
-    TRY(const std::string number, read_one_person(context, person, person_file));
-    body["person"] = {{"value", number}};
-    return context.post(target, body);
-  }
 };
 
 std::string gap_words(std::string what) {
@@ -90,7 +80,7 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
         0) {
       fmt::print("INCOMPLETE: ask at the counter of the bureau\n");
     }
-    if (!exact_text_at(answer, "next").empty()) print_filled(answer, "more: --after {next}\n");
+    print_next_page(answer);
   };
 }
 
@@ -235,7 +225,7 @@ void add_stay_commands(CLI::App& group, Context& context) {
   list->footer(
       "Examples:\n  baolian stay list --waiting\n  baolian stay list --number ZY-2026-0311");
   auto* options = add_action<CounterOptions>(*list, context, ask_for_stays, print_stay_list);
-  options->add_person(*list);
+  add_person_options(*list, options->person, options->person_file);
   auto* number = list->add_option("--number", options->id, "the number of a stay")
                      ->excludes("--person", "--person-file");
   list->add_flag("--waiting", options->waiting, "only those for which a claim can still be filed")
@@ -257,41 +247,26 @@ void add_stay_commands(CLI::App& group, Context& context) {
 }
 
 void add_phone_commands(CLI::App& group, Context& context) {
-  auto* add =
-      group.add_subcommand("register", "Let the phone of the person at the counter register");
-  add->footer(
-      "For data officers. Check the identity card first. An earlier phone stops working, and the\n"
-      "person gets a notice. A hospital replaces only phones that it registered itself.\n\n"
-      "Example:\n  baolian phone "
-      "register 01c4… --person-file - --form 2026-0117");
-  auto* options = add_action<CounterOptions>(
-      *add, context,
-      [](Context& in, const CounterOptions& given) {
-        return given.post_about_person(in, "/v1/phones", {{"key", given.id}, {"form", given.form}});
-      },
+  add_command<v1::AdmitPhone>(
+      group, context,
+      {"register",
+       "Let the phone of the person at the counter register",
+       "For data officers. Check the identity card first. An earlier phone stops working, and the\n"
+       "person gets a notice. A hospital replaces only phones that it registered itself.\n\n"
+       "Example:\n  baolian phone "
+       "register 01c4… --person-file - --form 2026-0117",
+       {{"key: the code that the phone shows", "--person", "--form"}}},
       "the phone can register until {expires_ms:time}\n");
-  add->add_option("key", options->id, "the code that the phone shows")->required();
-  options->add_person(*add);
-  add->add_option("--form", options->form, "number of the signed form")->required();
-  auto* list = group.add_subcommand("list", "The keys with which a person signs");
-  list->footer("Example:\n  baolian phone list --person-file -");
-  add_action<CounterOptions>(
-      *list, context,
-      [](Context& in, const CounterOptions& given) {
-        return given.post_about_person(in, "/v1/phones/query");
-      },
-      counter_table("keys", {"audience_name", "registered_ms", "attested_by_name"}))
-      ->add_person(*list);
-  auto* remove = group.add_subcommand("remove", "Remove all keys of a person, as for a lost phone");
-  remove->footer("Example:\n  baolian phone remove --person-file - --form 2026-0118");
-  options = add_action<CounterOptions>(
-      *remove, context,
-      [](Context& in, const CounterOptions& given) {
-        return given.post_about_person(in, "/v1/phones/remove", {{"form", given.form}});
-      },
+  add_command<v1::FindPhone>(
+      group, context,
+      {"list", "The keys with which a person signs",
+       "Example:\n  baolian phone list --person-file -"},
+      counter_table("keys", {"audience_name", "registered_ms", "attested_by_name"}));
+  add_command<v1::RemovePhone>(
+      group, context,
+      {"remove", "Remove all keys of a person, as for a lost phone",
+       "Example:\n  baolian phone remove --person-file - --form 2026-0118"},
       "{removed:d} keys removed\n");
-  options->add_person(*remove);
-  remove->add_option("--form", options->form, "number of the signed form")->required();
 }
 
 void print_my_policies(json answer) {

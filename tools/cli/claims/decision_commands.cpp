@@ -8,15 +8,14 @@
 #include "cli/audit/audit_query.h"
 #include "cli/claims/bill_view.h"
 #include "cli/persons/person_key.h"
-#include "cli/runtime/commands.h"
 #include "cli/runtime/member_names.h"
-#include "cli/runtime/output.h"
-#include "cli/runtime/task_commands.h"
+#include "cli/runtime/route_command.h"
 #include "crypto/base64.h"
 #include "formats/input/supplement_json.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
 #include "node/claims/insurer/desk/claims_api.h"
+#include "node/claims/insurer/desk/payments_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -238,42 +237,31 @@ void print_recomputed(const json& answer) {
                                                   : "NOT RECOMPUTED: something differs");
 }
 
+void print_payment_outcome(const json& answer, const json& sent) {
+  print_filled(answer,
+               sent["returned"] == true
+                   ? "recorded: returned. The new order is {state}; see 'baolian task list'\n"
+               : sent["unpaid"] == true ? "recorded: not paid\n"
+                                        : "recorded: paid, reference {reference}\n");
+}
+
 void add_payment_outcome(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("outcome", "Record what the bank says about an order");
-  command->footer(
-      "For an order without an answer that is held or was tried three times. Ask the bank first,\n"
-      "and have it stop an order that is still open. --reference also books an order that you\n"
-      "paid by hand, because the bank refuses it or the node has no payment_program. A reference\n"
-      "that is booked already needs --accept. --returned reverses a payment. A new order then\n"
-      "waits until an adjuster answers its task.\n\n"
-      "Examples:\n  baolian payment outcome 41d0… --decision 1 --unpaid\n"
-      "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071\n"
-      "  baolian payment outcome 41d0… --decision 1 --returned --reference BANK-0071");
-  const auto id = add_required(*command, "claim", "claim id");
-  auto number = std::make_shared<std::uint16_t>();
-  command->add_option("--decision", *number, "as in 'payment list'")->required();
-  const auto reference = add_optional(*command, "--reference", "the bank has paid, with this one");
-  const auto is_unpaid = add_switch(*command, "--unpaid", "the bank has not paid, and will not");
-  const auto is_returned =
-      add_switch(*command, "--returned", "the payment of --reference came back");
-  const auto reason = add_optional(*command, "--reason", "why it came back");
-  const auto accept = std::make_shared<std::optional<Hash>>();
-  add_accept_option(*command, *accept);
-  command->callback([id, number, reference, is_unpaid, is_returned, reason, accept, &context] {
-    json body = {
-        {"claim", *id}, {"decision", *number}, {"reference", *reference}, {"unpaid", *is_unpaid}};
-    if (*is_returned) body["returned"] = true;
-    if (!reason->empty()) body["reason"] = *reason;
-    if (*accept) body["accept"] = (*accept)->hex();
-    show(context, context.post("/v1/payments/outcome", body), [&](const json& answer) {
-      if (*is_returned) {
-        return print_filled(
-            answer, "recorded: returned. The new order is {state}; see 'baolian task list'\n");
-      }
-      print_filled(answer,
-                   *is_unpaid ? "recorded: not paid\n" : "recorded: paid, reference {reference}\n");
-    });
-  });
+  add_command<v1::RecordPaymentOutcome>(
+      group, context,
+      {"outcome",
+       "Record what the bank says about an order",
+       "For an order without an answer that is held or was tried three times. Ask the bank first,\n"
+       "and have it stop an order that is still open. --reference also books an order that you\n"
+       "paid by hand, because the bank refuses it or the node has no payment_program. A reference\n"
+       "that is booked already needs --accept. --returned reverses a payment. A new order then\n"
+       "waits until an adjuster answers its task.\n\n"
+       "Examples:\n  baolian payment outcome 41d0… --decision 1 --unpaid\n"
+       "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071\n"
+       "  baolian payment outcome 41d0… --decision 1 --returned --reference BANK-0071",
+       {{"claim", "--decision: as in 'payment list'",
+         "--reference: the bank has paid, with this one",
+         "--unpaid: the bank has not paid, and will not", "--returned", "--reason", "--accept"}}},
+      print_payment_outcome);
 }
 
 }  // namespace

@@ -159,49 +159,38 @@ void print_claim_options(const json& answer, const BillMoney& unit) {
 }
 
 void print_open_proposals(const json& answer) {
-  input::Table table({{"claim"}, {"proposal"}, {"signed by"}, {"due"}});
-  for (const json& one : answer["proposals"]) {
-    json signers = json::array();
-    for (const json& signer : one["signed_by"]) signers.push_back(short_id(signer));
-    table.add_row({text_at(one, "claim"), short_id(one["content_hash"]), listed(signers),
-                   iso_time(number_at(one, "due_ms"))});
-  }
-  fmt::print("{}",
-             answer["proposals"].empty() ? "nothing waits for a second signature\n" : table.text());
+  const auto signers = [](const json& one) {
+    json out = json::array();
+    for (const json& signer : one["signed_by"]) out.push_back(short_id(signer));
+    return listed(out);
+  };
+  print_table(
+      answer, "proposals",
+      {"claim", {"proposal", "content_hash:id"}, {"signed by", signers}, {"due", "due_ms:time"}},
+      "nothing waits for a second signature\n");
 }
 
 void add_claim_options(CLI::App& group, Context& context) {
-  auto* options =
-      group.add_subcommand("options", "The open questions of a claim, and what each answer pays");
-  options->footer(
-      "One access is recorded in your name. A bill that may be a duplicate is shown with the "
-      "other\n"
-      "bill, and the access to that one is recorded too.\n\nExamples:\n  baolian claim options "
-      "41d0…\n  baolian "
-      "claim options 41d0… --answer C");
-  const auto id = add_required(*options, "claim", "claim id");
-  const auto answers = std::make_shared<std::vector<std::string>>();
-  options->add_option("--answer", *answers, "to the first question; repeated, to the next ones")
-      ->allow_extra_args(false);
-  const auto diagnoses = std::make_shared<std::vector<std::string>>();
-  options->add_option("--diagnosis", *diagnoses, "CODE=CANDIDATE: the questions if it means this")
-      ->allow_extra_args(false);
-  options->callback([id, answers, diagnoses, &context] {
-    show(context,
-         context.call<v1::ShowOptions>(*id,
-                                       {.ruling = {.diagnoses = *diagnoses}, .answers = *answers}),
-         [&](const json& answer) { print_claim_options(answer, bill_money(context)); });
-  });
+  add_command<v1::ShowOptions>(
+      group, context,
+      {"options",
+       "The open questions of a claim, and what each answer pays",
+       "One access is recorded in your name. A bill that may be a duplicate is shown with the "
+       "other\n"
+       "bill, and the access to that one is recorded too.\n\nExamples:\n  baolian claim options "
+       "41d0…\n  baolian "
+       "claim options 41d0… --answer C",
+       {{"claim", "--answer=answers: to the first question; repeated, to the next ones",
+         "--diagnosis=diagnoses: CODE=CANDIDATE: the questions if it means this"}}},
+      [&context](const json& answer) { print_claim_options(answer, bill_money(context)); });
 
-  auto* proposals = group.add_subcommand("proposals", "Decisions that wait for a second signature");
-  proposals->footer(
-      "Sign one with 'claim review CLAIM --proposal PROPOSAL'.\n\nExample:\n  baolian claim "
-      "proposals");
-  on_run(*proposals, context, [&context]() -> Result<void> {
-    TRY(ApiClient client, context.connect());
-    show(context, client.request_list("/v1/proposals", "proposals"), print_open_proposals);
-    return ok();
-  });
+  add_command<v1::ListSignedProposals>(
+      group, context,
+      {"proposals", "Decisions that wait for a second signature",
+       "Sign one with 'claim review CLAIM --proposal PROPOSAL'.\n\nExample:\n  baolian claim "
+       "proposals",
+       kNoOptions, "proposals"},
+      print_open_proposals);
 }
 
 struct MailingOptions {

@@ -168,7 +168,7 @@ Result<void> add_payment_statement(const Context& context, const DischargeOption
        {std::pair(std::string("paid"), options.paid), {"refund", options.refund}}) {
     if (!text) continue;
     if (files > 1) return fail(Errc::bad_argument, "--" + name + " is for one stay; send it alone");
-    TRY(const std::uint64_t amount, counter_amount(context, *text, ("--" + name).c_str()));
+    TRY(const std::uint64_t amount, typed_amount(context, *text, ("--" + name).c_str()));
     add(name, amount);
   }
   if (options.above_bill) add("above_bill", 1);

@@ -602,12 +602,8 @@ void print_manual_reviews(const json& answer) {
                                                     : "are decided by the program again");
     return;
   }
-  input::Table table({{"policy"}, {"since"}, {"reason"}});
-  for (const auto& one : answer["policies"]) {
-    table.add_row(
-        {text_at(one, "policy"), iso_time(number_at(one, "since_ms")), text_at(one, "reason")});
-  }
-  fmt::print("{}", answer["policies"].empty() ? "no policies are listed\n" : table.text());
+  print_table(answer, "policies", {"policy", {"since", "since_ms:time"}, "reason"},
+              "no policies are listed\n");
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 
 #include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/short_ids.h"
 #include "cli/runtime/table_options.h"
 #include "cli/runtime/task_commands.h"
@@ -20,7 +21,6 @@
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
-#include "ledger/genesis.h"
 #include "node/claims/hospital/counter/counter_api.h"
 #include "node/claims/hospital/drafts/drafts_api.h"
 #include "node/claims/insurer/desk/claims_api.h"
@@ -54,7 +54,6 @@ struct SettleOptions {
   bool confirm_refund = false;
   bool base_cost_item = false;
   bool is_draft = false;  ///< `file` names a draft
-  std::uint64_t limit = v1::FindDrafts::In().limit;
 };
 
 Result<json> ask_cover(Context& context, const SettleOptions& options) {
@@ -159,23 +158,21 @@ void print_sent_draft(const json& answer) {
   fmt::print("{}{}\n", remarks.empty() ? "" : ", ", remarks);
 }
 
-Result<json> ask_drafts(Context& context, const SettleOptions& options) {
-  return context.call<v1::FindDrafts>({.text = options.stay, .limit = options.limit});
-}
-
 void print_drafts(const json& answer) {
   if (answer["drafts"].empty()) return fmt::print("no waiting draft found\n");
-  input::Table table(
-      {{"draft"}, {"name"}, {"ID number"}, {"stay"}, {"days"}, {"total"}, {"arrived"}, {"note"}});
-  for (const json& one : answer["drafts"]) {
-    table.add_row({text_at(one, "id"), text_at(one, "patient_name"), text_at(one, "person"),
-                   text_at(one, "number"),
-                   text_at(one, "admitted") + " to " + text_at(one, "discharged"),
-                   money_at(one, "total_fen", text_at(answer, "currency")),
-                   table_time(number_at(one, "arrived_ms")), draft_remarks(one)});
-  }
-  fmt::print("{} of {}, the newest first\n{}", answer["drafts"].size(), number_at(answer, "found"),
-             table.text());
+  fmt::print("{} of {}, the newest first\n", answer["drafts"].size(), number_at(answer, "found"));
+  const auto days = [](const json& one) {
+    return text_at(one, "admitted") + " to " + text_at(one, "discharged");
+  };
+  print_table(answer, "drafts",
+              {{"draft", "id"},
+               {"name", "patient_name"},
+               {"ID number", "person"},
+               {"stay", "number"},
+               {"days", days},
+               {"total", "total_fen"},
+               {"arrived", "arrived_ms"},
+               {"note", draft_remarks}});
 }
 
 Result<json> discard_draft(Context& context, const SettleOptions& options) {
@@ -213,7 +210,7 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                     .encoding = options.encoding,
                     .sender = options.sender};
   if (!options.refund.empty()) {
-    TRY(in.refund, counter_amount(context, options.refund, "--refund"));
+    TRY(in.refund, typed_amount(context, options.refund, "--refund"));
   }
   if (options.is_draft) in.draft_id = options.file;
   if (options.is_draft && !node::DraftId::from_hex_text(in.draft_id)) {
@@ -316,7 +313,7 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
     if (typed.empty()) return ok();
     const bool is_paid_out = typed.starts_with('-');
     TRY((is_paid_out ? paid_out : paid),
-        counter_amount(context, typed.substr(is_paid_out ? 1 : 0), option));
+        typed_amount(context, typed.substr(is_paid_out ? 1 : 0), option));
     return ok();
   };
   TRY(read(options.paid, "--paid", in.paid_fen, in.paid_out_fen));
@@ -340,7 +337,7 @@ Result<json> reverse_bill(Context& context, const SettleOptions& options) {
                      .bill_version = options.bill_version,
                      .accept = options.accept};
   if (!options.refund.empty()) {
-    TRY(in.refund_fen, counter_amount(context, options.refund, "--refund"));
+    TRY(in.refund_fen, typed_amount(context, options.refund, "--refund"));
   }
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
   if (!in.bill_version && !context.json && can_ask_user()) {
@@ -476,16 +473,13 @@ void add_draft_commands(CLI::App& group, Context& context) {
   add_sender_option(*send, options->sender);
   add_accept_option(*send, options->accept);
 
-  auto* list = group.add_subcommand("drafts", "The bills that wait for a clerk");
-  list->footer(
-      "The question is recorded. Go on with 'counter preview --draft'.\n\n"
-      "Examples:\n  baolian counter drafts\n  baolian counter drafts 0311");
-  options = add_action<SettleOptions>(*list, context, ask_drafts, print_drafts);
-  list->add_option("text", options->stay,
-                   "part of a name or stay number, or the last four characters of an ID number");
-  list->add_option("--limit", options->limit, "rows")
-      ->capture_default_str()
-      ->check(CLI::PositiveNumber);
+  add_command<v1::FindDrafts>(group, context,
+                              {"drafts",
+                               "The bills that wait for a clerk",
+                               "The question is recorded. Go on with 'counter preview --draft'.\n\n"
+                               "Examples:\n  baolian counter drafts\n  baolian counter drafts 0311",
+                               {{"text", "--limit"}}},
+                              print_drafts);
 
   auto* discard = group.add_subcommand("discard", "Remove a wrong or unneeded draft");
   discard->footer("Example:\n  baolian counter discard ZY-2026-0311");
@@ -512,8 +506,7 @@ void add_commands_before_discharge(CLI::App& group, Context& context) {
       "Ask at the admission, so that a missing consent is signed in time. The question is "
       "recorded.\n\nExample:\n  baolian counter cover --person-file -");
   auto* options = add_action<SettleOptions>(*cover, context, ask_cover, print_cover);
-  cover->add_option("--person", options->person, "the person's number");
-  cover->add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  add_person_options(*cover, options->person, options->person_file);
   cover->add_option("--day", options->day, "such as 2026-03-01; default: today");
   cover->add_option("--stay", options->stay, "its number, if the person consented for one stay");
   add_region_options(*cover, *options);
@@ -620,19 +613,6 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
 }
 
 }  // namespace
-
-Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option) {
-  TRY(const ledger::Genesis genesis, context.genesis());
-  const std::string written = text;
-  std::erase(text, ',');
-  const auto out = fhir::parse_amount(text, genesis.minor_digits);
-  // "16,20" must not count as 1,620.
-  if (out && (text == written ||
-              fhir::format_money(*out, genesis.minor_digits, "").starts_with(written))) {
-    return out;
-  }
-  return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
-}
 
 Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
                                const std::string& kinds) {

@@ -20,9 +20,6 @@ enum class StayUse : std::uint8_t {
 Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
                                const std::string& kinds = "encounter");
 
-/// Takes an amount as the screen shows it, or without separators.
-Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option);
-
 /// `--bill-version`, for a command that sends a bill.
 void add_bill_version_option(CLI::App& command, std::optional<std::uint64_t>& version);
 

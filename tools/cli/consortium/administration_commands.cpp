@@ -11,17 +11,13 @@
 #include "formats/input/table.h"
 #include "net/http_target.h"
 #include "node/consortium/administration/administrator_api.h"
+#include "node/consortium/administration/product_terms_api.h"
 #include "node/insurance/policies/policies_api.h"
 
 namespace baolian::cli {
 namespace {
 
 using nlohmann::json;
-
-Result<json> all_products(const Context& context) {
-  TRY(ApiClient client, context.connect());
-  return client.request_list("/v1/products", "products");
-}
 
 /// Empty for a product of one insurer.
 std::string sharing_of(const json& version) {
@@ -145,42 +141,36 @@ void print_policy_rows(const json& answer) {
 
 void print_found_policies(const json& answer) {
   if (answer.contains("next")) return print_policy_rows(answer);
-  if (answer["policies"].empty()) return fmt::print("this person has no policy here\n");
-  input::Table table({{"policy"}, {"from"}, {"to"}, {"state"}, {"consent"}, {"product"}});
-  for (const json& one : answer["policies"]) {
-    table.add_row({text_at(one, "policy"), text_at(one, "from"), text_at(one, "to"),
-                   text_at(one, "state"), text_at(one, "consent"),
-                   text_at(one["product_name"], "en")});
-  }
-  fmt::print("{}", table.text());
+  const auto product = [](const json& one) { return text_at(one["product_name"], "en"); };
+  print_table(answer, "policies",
+              {"policy", "from", "to", "state", "consent", {"product", product}},
+              "this person has no policy here\n");
 }
 
 void print_backup_list(const json& answer) {
-  if (answer["backups"].empty()) return fmt::print("no backup is known: baolian backup --help\n");
-  input::Table table({{"made (" + zone_text() + ")"}, {"bytes", input::Align::right}, {"checked"}});
-  for (const json& one : answer["backups"]) {
-    const std::uint64_t checked = number_at(one, "checked_ms");
-    const char* const verdict = one.value("damaged", false) ? " DAMAGED" : " whole";
-    table.add_row({table_time(number_at(one, "time_ms")), text_at(one, "size_bytes"),
-                   checked == 0 ? "-" : table_time(checked) + verdict});
-  }
-  fmt::print("{}", table.text());
+  const auto checked = [](const json& one) -> std::string {
+    const std::uint64_t at = number_at(one, "checked_ms");
+    return at == 0 ? "-" : table_time(at) + (one.value("damaged", false) ? " DAMAGED" : " whole");
+  };
+  print_table(
+      answer, "backups",
+      {{"made (" + zone_text() + ")", "time_ms"}, {"bytes", "size_bytes"}, {"checked", checked}},
+      "no backup is known: baolian backup --help\n");
 }
 
 void add_product_questions(CLI::App& group, Context& context) {
-  auto* list = group.add_subcommand("list", "Published products and their versions");
-  list->footer("Example:\n  baolian product list");
-  list->callback([&context] { show(context, all_products(context), print_product_list); });
+  add_command<v1::ListProducts>(group, context,
+                                {"list", "Published products and their versions",
+                                 "Example:\n  baolian product list", kNoOptions, "products"},
+                                print_product_list);
 
-  auto* one = group.add_subcommand("show", "The file of a published product");
-  one->footer(
-      "--json also has the payout curves.\n\nExample:\n  baolian product show 9a… > next.json");
-  const auto id = add_required(*one, "product", "name or id of the product");
-  const auto version = add_optional(*one, "--version-number", "default: the newest");
-  one->callback([id, version, &context] {
-    const std::string query = version->empty() ? "" : "?version=" + *version;
-    show(context, context.get("/v1/products/" + *id + query), print_product_file);
-  });
+  add_command<v1::ShowProduct>(
+      group, context,
+      {"show",
+       "The file of a published product",
+       "--json also has the payout curves.\n\nExample:\n  baolian product show 9a… > next.json",
+       {{"product: name or id of the product", "--version-number=version"}}},
+      print_product_file);
 
   auto* counts =
       group.add_subcommand("enrolment", "Persons enrolled a day; consents without effect");

@@ -319,18 +319,14 @@ void print_blocks(const json& answer) {
   if (answer.contains("header")) {
     fmt::print("header {}\n{}\n\n", text_at(answer, "header_hash"), answer["header"].dump(1));
   }
-  input::Table table({{"time"},
-                      {"height", input::Align::right},
-                      {"leaf", input::Align::right},
-                      {"operation"},
-                      {"outcome"},
-                      {"institution"}});
-  for (const auto& one : answer["operations"]) {
-    table.add_row({iso_time(number_at(one, "time_ms")), std::to_string(number_at(one, "height")),
-                   std::to_string(number_at(one, "leaf")), text_at(one, "operation"),
-                   text_at(one, "outcome"), text_at(one, "institution_name")});
-  }
-  fmt::print("{}{} operations in heights {} to {}\n", table.text(), answer["operations"].size(),
+  print_table(answer, "operations",
+              {{"time", "time_ms:time"},
+               "height",
+               "leaf",
+               "operation",
+               "outcome",
+               {"institution", "institution_name"}});
+  fmt::print("{} operations in heights {} to {}\n", answer["operations"].size(),
              number_at(answer, "first"), number_at(answer, "last"));
   fmt::print("what is shown was not verified: baolian archive verify does that\n");
 }

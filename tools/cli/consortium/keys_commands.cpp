@@ -279,11 +279,7 @@ void print_keys_file(const json& shown) {
   }
   print_filled(shown, "API         {api}\n");
   fmt::print("created the pseudonym keys: {}\n\n", listed(shown["created_keys"], "none"));
-  input::Table table({{"member"}, {"kind"}, {"roles"}});
-  for (const json& member : shown["members"]) {
-    table.add_row({short_id(member["member"]), text_at(member, "kind"), text_at(member, "roles")});
-  }
-  fmt::print("{}", table.text());
+  print_table(shown, "members", {{"user", "member:id"}, "kind", "roles"});
 }
 
 /// `own`: the card that must be among them; may be empty.

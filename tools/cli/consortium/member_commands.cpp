@@ -22,19 +22,13 @@ constexpr std::uint64_t kMemberDayMs = 24ULL * 3'600'000;
 constexpr const char* kDoneText = "done in block {height:d}\n";
 
 void print_own_members(const json& answer) {
-  input::Table table({{"member"},
-                      {"name"},
-                      {"kind"},
-                      {"roles"},
-                      {"valid until (" + zone_text() + ")"},
-                      {"valid"}});
-  for (const json& row : answer.value("members", json::array())) {
-    table.add_row({short_id(row["member"]), text_at(row, "name"), text_at(row, "kind"),
-                   listed(row.value("roles", json::array())),
-                   table_time(number_at(row, "valid_to_ms")),
-                   row.value("valid", false) ? "yes" : "no"});
-  }
-  fmt::print("{}", table.text());
+  print_table(answer, "members",
+              {{"user", "member:id"},
+               "name",
+               "kind",
+               "roles",
+               {"valid until (" + zone_text() + ")", "valid_to_ms"},
+               "valid"});
 }
 
 /// With the names that the node or this computer knows; programs have that of their software.

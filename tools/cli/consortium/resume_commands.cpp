@@ -4,7 +4,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "cli/runtime/task_commands.h"
+#include "cli/runtime/route_command.h"
 #include "node/consortium/maintenance/recovering_api.h"
 
 namespace baolian::cli {
@@ -12,19 +12,17 @@ namespace {
 
 template <typename Route>
 void add_resume(CLI::App& group, Context& context) {
-  CLI::App& resume = *group.add_subcommand("resume", "Let the node go on after a loss of data");
-  resume.footer(
+  const std::string footer =
       "After a restore or a repair the node is recovering. This lists what staff must enter\n"
       "again. Accept once that is done. A terminal asks; a script passes --accept.\n\n"
       "Example:\n  baolian " +
-      group.get_name() + " resume");
-  auto* options = add_action<v1::ResumeNode::In>(
-      resume, context, [&context](const auto& in) { return context.call<Route>(in); },
+      group.get_name() + " resume";
+  add_command<Route>(
+      group, context, {"resume", "Let the node go on after a loss of data", footer.c_str()},
       [](const nlohmann::json& answer) {
         const bool was_paused = v1::answer_of<Route>(answer).was_paused;
         fmt::print("{}\n", was_paused ? "the node goes on" : "the node is not recovering");
       });
-  add_accept_option(resume, options->accept);
 }
 
 }  // namespace

@@ -5,9 +5,11 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/table_options.h"
 #include "crypto/base64.h"
 #include "formats/input/table.h"
+#include "node/insurance/products/code_map_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -102,14 +104,16 @@ void print_map_preview(const json& answer) {
 }
 
 void add_lookup_command(CLI::App& catalog_group, Context& context) {
-  auto* command = catalog_group.add_subcommand("lookup", "What the code maps make of a diagnosis");
-  command->footer("Examples:\n  baolian catalog lookup K80.200\n  baolian catalog lookup 胆囊结石");
-  const auto code = add_required(*command, "code", "a code, its beginning, or a part of a name");
-  const auto system = add_optional(*command, "--system", "only the map for this code system");
-  command->callback([code, system, &context] {
-    show(context, context.post("/v1/code-maps/lookup", {{"code", *code}, {"system", *system}}),
-         print_lookup);
-  });
+  add_command<v1::LookUpCode>(
+      catalog_group, context,
+      {"lookup",
+       "What the code maps make of a diagnosis",
+       "Examples:\n  baolian catalog lookup K80.200\n  baolian catalog lookup 胆囊结石",
+       {{"code: a code, its beginning, or a part of a name",
+         "--system: only the map for this code system"}}},
+      print_lookup)
+      .get_option("code")
+      ->required();
 }
 
 }  // namespace baolian::cli

@@ -100,16 +100,13 @@ void print_death_import(const json& answer) {
 }
 
 void print_deaths(const json& answer) {
-  if (answer.at("deaths").empty()) return fmt::print("no entries\n");
-  input::Table table({{"person"}, {"died on"}, {"entered"}, {"by"}});
-  for (const json& one : answer.at("deaths")) {
-    table.add_row({text_at(one, "person"), text_at(one, "died_on"),
-                   table_time(number_at(one, "entered_ms")),
-                   one.contains("member") ? short_id(one["member"]) : "the chain"});
-  }
-  fmt::print("{}", table.text());
-  if (answer.at("next").is_string())
-    fmt::print("more: --after {}\n", exact_text_at(answer, "next"));
+  const auto by = [](const json& one) {
+    return one.contains("member") ? short_id(one["member"]) : "the chain";
+  };
+  print_table(answer, "deaths",
+              {"person", {"died on", "died_on"}, {"entered", "entered_ms"}, {"by", by}},
+              "no entries\n");
+  print_next_page(answer);
 }
 
 }  // namespace

@@ -6,15 +6,11 @@
 #include <filesystem>
 #include <tuple>
 
-#include "cli/claims/bill_view.h"
 #include "cli/insurance/code_map_commands.h"
 #include "cli/insurance/figures_commands.h"
 #include "cli/insurance/list_commands.h"
-#include "cli/runtime/commands.h"
-#include "cli/runtime/output.h"
-#include "cli/runtime/task_commands.h"
+#include "cli/runtime/route_command.h"
 #include "crypto/base64.h"
-#include "formats/fhir/money.h"
 #include "formats/input/code_map_json.h"
 #include "formats/input/code_table.h"
 #include "formats/input/product_file.h"
@@ -86,12 +82,7 @@ Result<json> ask_versions(Context& context, std::string name) {
 
 void print_versions(const json& answer) {
   print_filled(answer, "catalogue {catalog}\nkind      {kind}\npublisher {publisher_name}\n");
-  input::Table table({{"version"}, {"published"}, {"content"}});
-  for (const json& one : answer["versions"]) {
-    table.add_row({text_at(one, "version"), iso_time(number_at(one, "published_ms")),
-                   text_at(one, "content")});
-  }
-  fmt::print("{}", table.text());
+  print_table(answer, "versions", {"version", {"published", "published_ms:time"}, "content"});
 }
 
 /// Also for a file with a mistake further down, so that the error is about a directory.
@@ -198,6 +189,17 @@ void print_policy(const json& policy) {
   fmt::print("{}", table.text());
 }
 
+void print_recomputation(const json& answer, const json& sent) {
+  const bool stays_held =
+      number_at(sent, "paid_outside_fen") > 0 || number_at(sent, "collected_outside_fen") > 0;
+  print_filled(answer,
+               stays_held
+                   ? "claims to compute again: {claims:d}; the year stays held. Book the money as "
+                     "'baolian claim cases' says, then repeat this command with both amounts 0\n"
+                   : "claims to compute again: {claims:d}; see the result with: baolian policy "
+                     "show {policy}\n");
+}
+
 }  // namespace
 
 Result<json> publish_lists(Context& context, const std::vector<input::ListFile>& lists) {
@@ -279,52 +281,30 @@ void add_catalog_commands(CLI::App& app, Context& context) {
 }
 
 void add_policy_show_command(CLI::App& policy_group, Context& context) {
-  auto* command = policy_group.add_subcommand("show", "A policy and what its year has used up");
-  command->footer(
-      "Amounts are opened by the insurer's node; the access is recorded in your name.\n\n"
-      "Example:\n  baolian policy show 5c…");
-  const auto id = add_required(*command, "policy", "policy id");
-  command->callback([id, &context] {
-    const auto answer = context.call<v1::ShowPolicy>(*id, {});
-    if (answer && answer->value("outcome", "") == "denied") context.exit = Exit::refused;
-    show(context, answer, print_policy);
-  });
+  const auto note_denial = [](Context& asked, json& answer) {
+    if (answer.value("outcome", "") == "denied") asked.exit = Exit::refused;
+  };
+  add_command<v1::ShowPolicy>(
+      policy_group, context,
+      {.name = "show",
+       .summary = "A policy and what its year has used up",
+       .footer =
+           "Amounts are opened by the insurer's node; the access is recorded in your name.\n\n"
+           "Example:\n  baolian policy show 5c…",
+       .on_answer = note_denial},
+      print_policy);
 
-  auto* again =
-      policy_group.add_subcommand("recompute", "Decide the claims of a policy year again");
-  again->footer(
-      "After the change to protocol version 4, for a year with older decisions. Each claim gets\n"
-      "the grant that today's bills, cover and order of payers give, and money can move.\n\n"
-      "Example:\n  baolian policy recompute 5c…");
-  const auto policy = add_required(*again, "policy", "policy id");
-  const auto in = std::make_shared<v1::RecomputePolicy::In>();
-  add_accept_option(*again, in->accept);
-  const auto paid = std::make_shared<std::string>();
-  const auto collected = std::make_shared<std::string>();
-  again->add_option("--paid-outside", *paid,
-                    "what you paid outside baolian and have not booked; 0 for nothing");
-  again->add_option("--collected-outside", *collected, "the same for money that you collected");
-  again->add_option("--correction", in->correction,
-                    "why money that you stated earlier needs no booking");
-  on_run(*again, context, [policy, in, paid, collected, &context]() -> Result<void> {
-    for (const auto& [typed, fen] : {std::pair(*paid, &in->paid_outside_fen),
-                                     std::pair(*collected, &in->collected_outside_fen)}) {
-      if (typed.empty()) continue;
-      const auto amount = fhir::parse_amount(typed, bill_money(context).minor_digits);
-      if (!amount)
-        return fail(Errc::bad_argument,
-                    "--paid-outside and --collected-outside are written as 1250.00 or 0");
-      *fen = *amount;
-    }
-    const bool stays_held =
-        in->paid_outside_fen.value_or(0) > 0 || in->collected_outside_fen.value_or(0) > 0;
-    show(context, context.call<v1::RecomputePolicy>(*policy, *in),
-         stays_held ? "claims to compute again: {claims:d}; the year stays held. Book the money as "
-                      "'baolian claim cases' says, then repeat this command with both amounts 0\n"
-                    : "claims to compute again: {claims:d}; see the result with: baolian policy "
-                      "show {policy}\n");
-    return ok();
-  });
+  add_command<v1::RecomputePolicy>(
+      policy_group, context,
+      {"recompute",
+       "Decide the claims of a policy year again",
+       "After the change to protocol version 4, for a year with older decisions. Each claim gets\n"
+       "the grant that today's bills, cover and order of payers give, and money can move.\n\n"
+       "Example:\n  baolian policy recompute 5c…",
+       {{"policy", "--accept",
+         "--paid-outside: what you paid outside baolian and have not booked; 0 for nothing",
+         "--collected-outside", "--correction"}}},
+      print_recomputation);
 }
 
 }  // namespace baolian::cli

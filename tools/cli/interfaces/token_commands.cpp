@@ -5,6 +5,8 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/runtime/member_names.h"
+#include "cli/runtime/route_command.h"
+#include "node/interfaces/systems/tokens_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -48,20 +50,11 @@ Result<nlohmann::json> ask_new_token(const Context& context, const NewToken& tok
                                      {"networks", token.networks}});
 }
 
-Result<nlohmann::json> ask_all_tokens(const Context& context) {
-  TRY(nlohmann::json out, context.get("/v1/tokens"));
-  while (!out["next"].is_null()) {
-    TRY(const nlohmann::json page, context.get("/v1/tokens?after=" + exact_text_at(out, "next")));
-    for (const auto& token : page["tokens"]) out["tokens"].push_back(token);
-    out["next"] = page["next"];
-  }
-  return out;
-}
-
 Result<nlohmann::json> ask_token_end(const Context& context, const std::string& typed) {
-  TRY(const nlohmann::json list, ask_all_tokens(context));
+  TRY(ApiClient client, context.connect());
+  TRY(const nlohmann::json list, client.request_list("/v1/tokens", "tokens"));
   TRY(const std::string id, id_of_named_row(list["tokens"], "id", typed, "token"));
-  return context.post("/v1/tokens/" + id + "/end", nlohmann::json::object());
+  return client.call<v1::EndToken>(id, {});
 }
 
 void print_new_token(const nlohmann::json& made) {
@@ -100,12 +93,10 @@ void add_token_commands(CLI::App& app, Context& context) {
       ->required();
   make->add_option("--to", token->to, "last day, at most a year from today")->required();
 
-  auto* list = group->add_subcommand("list", "The tokens of this node and their use");
-  list->footer("Example:\n  baolian token list");
-  on_run(*list, context, [&context] {
-    show(context, ask_all_tokens(context), print_tokens);
-    return ok();
-  });
+  add_command<v1::ListTokens>(*group, context,
+                              {"list", "The tokens of this node and their use",
+                               "Example:\n  baolian token list", kNoOptions, "tokens"},
+                              print_tokens);
 
   auto* end = group->add_subcommand("end", "End a token at once");
   end->footer("Example:\n  baolian token end his");

@@ -8,6 +8,7 @@
 
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/progress_line.h"
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/table_options.h"
 #include "cli/runtime/task_commands.h"
 #include "core/normalized_text.h"
@@ -31,7 +32,6 @@ struct LabOptions {
   std::string noise = "medium";
   std::string to;
   bool again = false;
-  std::optional<std::uint64_t> listed_year;
   std::optional<std::string> refuse;
   std::optional<Hash> accept;
   lab::ControlTotals totals;
@@ -203,30 +203,24 @@ Result<void> run_lab_ask(Context& context, const LabOptions& options) {
   return ok();
 }
 
-Result<void> run_lab_list(Context& context, const LabOptions& options) {
-  show(context, context.call<v1::ListLabQuestions>({options.listed_year}), [](const json& shown) {
-    const auto out = v1::answer_of<v1::ListLabQuestions>(shown);
-    input::Table table({{"question"}, {"asker"}, {"choices"}, {"cost"}, {"state"}, {"reason"}});
-    for (const v1::LabQuestion& one : out.questions) {
-      table.add_row({short_id(one.question.hex()), one.asker_name, lab_choices_text(one.choices),
-                     hundredths_text(one.cost_hundredths), lab_state_text(one),
-                     one.choices.reason});
+void print_lab_questions(const json& shown) {
+  const auto out = v1::answer_of<v1::ListLabQuestions>(shown);
+  input::Table table({{"question"}, {"asker"}, {"choices"}, {"cost"}, {"state"}, {"reason"}});
+  for (const v1::LabQuestion& one : out.questions) {
+    table.add_row({short_id(one.question.hex()), one.asker_name, lab_choices_text(one.choices),
+                   hundredths_text(one.cost_hundredths), lab_state_text(one), one.choices.reason});
+  }
+  fmt::print("{}\n", out.questions.empty() ? "no questions\n" : table.text());
+  if (out.left_out > 0) fmt::print("Older questions without an answer: {}\n", out.left_out);
+  for (const v1::LabQuestion& one : out.questions) print_lab_error(one, "See 'baolian lab show'.");
+  for (const v1::LabBureau& bureau : out.bureaus) {
+    for (const v1::LabYear& one : bureau.years) {
+      fmt::print("{}, budget for {}: {} of {} spent\n", input::printable(bureau.name), one.year,
+                 hundredths_text(one.spent_hundredths), hundredths_text(bureau.budget_hundredths));
     }
-    fmt::print("{}\n", out.questions.empty() ? "no questions\n" : table.text());
-    if (out.left_out > 0) fmt::print("Older questions without an answer: {}\n", out.left_out);
-    for (const v1::LabQuestion& one : out.questions)
-      print_lab_error(one, "See 'baolian lab show'.");
-    for (const v1::LabBureau& bureau : out.bureaus) {
-      for (const v1::LabYear& one : bureau.years) {
-        fmt::print("{}, budget for {}: {} of {} spent\n", input::printable(bureau.name), one.year,
-                   hundredths_text(one.spent_hundredths),
-                   hundredths_text(bureau.budget_hundredths));
-      }
-      if (bureau.unknown_files > 0)
-        fmt::print("Files that have not arrived, each counted as 2: {}\n", bureau.unknown_files);
-    }
-  });
-  return ok();
+    if (bureau.unknown_files > 0)
+      fmt::print("Files that have not arrived, each counted as 2: {}\n", bureau.unknown_files);
+  }
 }
 
 Error lab_has_no_table(const v1::LabQuestion& one) {
@@ -352,9 +346,10 @@ void add_lab_commands(CLI::App& app, Context& context) {
   ask->add_option("--to", options->to, "a bureau; default: the first");
   ask->add_flag("--again", options->again, "also if the same question is open or answered");
 
-  add("list", "Questions, and the budget of each year", run_lab_list,
-      "Example:\n  baolian lab list")
-      ->add_option("--year", options->listed_year, "only questions about this year");
+  add_command<v1::ListLabQuestions>(
+      *group, context,
+      {"list", "Questions, and the budget of each year", "Example:\n  baolian lab list"},
+      print_lab_questions);
 
   CLI::App* shown = add("show", "A question and its answer", run_lab_show,
                         "Example:\n  baolian lab show 7c1e90ab --chart answer.svg");

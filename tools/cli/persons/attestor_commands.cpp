@@ -8,10 +8,10 @@
 #include "cli/persons/list_input.h"
 #include "cli/persons/person_file.h"
 #include "cli/records/reported_rows.h"
-#include "cli/runtime/commands.h"
 #include "cli/runtime/institutions.h"
-#include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
+#include "node/persons/consents/attestation_api.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {
@@ -84,8 +84,7 @@ void add_authorize(CLI::App& group, Context& context) {
       "  baolian consent authorize --person-file - --grantee 3f… --to 2028-12-31\n"
       "  baolian consent authorize --person 999999198001010011 --grantee 3f… --for withdraw");
   auto options = std::make_shared<AuthorizeOptions>();
-  command->add_option("--person", options->person, "number of the person");
-  command->add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  add_person_options(*command, options->person, options->person_file);
   command->add_option("--guardian", options->guardian,
                       "number of the guardian who agrees for a person under 18");
   auto* for_key = command->add_flag("--register-key", options->register_key,
@@ -258,16 +257,17 @@ void add_agreed(CLI::App& group, Context& context) {
 }
 
 void print_keys(const json& answer) {
-  input::Table table({{"key"}, {"signs for"}, {"registered"}, {"attested by"}, {"doubt"}});
-  for (const json& key : answer["keys"]) {
-    const std::string doubt =
-        key.contains("stopped") ? "stopped: registered by " + named_member(key["stopped"], "member")
-                                : "no evidence here";
-    table.add_row({text_at(key, "key"), text_at(key, "audience_name"),
-                   iso_time(number_at(key, "registered_ms")), text_at(key, "attested_by_name"),
-                   doubt});
-  }
-  fmt::print("{}", table.text());
+  const auto warning = [](const json& key) {
+    return key.contains("stopped")
+               ? "stopped: registered by " + named_member(key["stopped"], "member")
+               : "no evidence here";
+  };
+  print_table(answer, "keys",
+              {"key",
+               {"signs for", "audience_name"},
+               {"registered", "registered_ms:time"},
+               {"attested by", "attested_by_name"},
+               {"warning", warning}});
 }
 
 /// A data officer may not list members, so the first digits are compared with the stopped keys.
@@ -296,31 +296,28 @@ void add_take_over(CLI::App& group, Context& context) {
 }
 
 void add_keys(CLI::App& group, Context& context) {
-  auto* keys = group.add_subcommand("keys", "Persons' keys that lack evidence or are stopped");
-  keys->footer(
-      "Keys for which this attestor signed without evidence that it still has: a consent that "
-      "such\n"
-      "a key signed may not be the person's. --all also lists keys that other attestors vouched\n"
-      "for. A key is stopped if the member who registered it is no data officer any more.\n\n"
-      "Example:\n  baolian consent keys");
-  const auto all = add_switch(*keys, "--all", "also keys that other attestors vouched for");
-  keys->callback([all, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, client->request_list(*all ? "/v1/person-keys?all=1" : "/v1/person-keys", "keys"),
-         print_keys);
-  });
+  add_command<v1::ListPersonKeys>(
+      group, context,
+      {"keys",
+       "Persons' keys that lack evidence or are stopped",
+       "Keys for which this attestor signed without evidence that it still has: a consent that "
+       "such\n"
+       "a key signed may not be the person's. --all also lists keys that other attestors vouched\n"
+       "for. A key is stopped if the member who registered it is no data officer any more.\n\n"
+       "Example:\n  baolian consent keys",
+       {{"--all: also keys that other attestors vouched for"}},
+       "keys"},
+      print_keys);
 
-  auto* remove = group.add_subcommand("remove-key", "End a person's key");
-  remove->footer(
-      "The key can no longer sign. Consents that it signed remain until they are revoked\n"
-      "(baolian consent list, revoke).\n\nExample:\n  baolian consent remove-key 01a4…");
-  const auto key = add_required(*remove, "key", "the key, as baolian consent keys shows it");
-  const auto form = add_optional(*remove, "--form", "number of the paper, scan or recording");
-  remove->callback([key, form, &context] {
-    show(context, context.post("/v1/person-keys/" + *key + "/remove", {{"form", *form}}),
-         "removed, certified at height {height:d}\n");
-  });
+  add_command<v1::RemovePersonKey>(
+      group, context,
+      {"remove-key",
+       "End a person's key",
+       "The key can no longer sign. Consents that it signed remain until they are revoked\n"
+       "(baolian consent list, revoke).\n\nExample:\n  baolian consent remove-key 01a4…",
+       {{"key: the key, as baolian consent keys shows it",
+         "--form: number of the paper, scan or recording"}}},
+      "removed, certified at height {height:d}\n");
 }
 
 }  // namespace

@@ -160,22 +160,15 @@ void add_revoke(CLI::App& group, Context& context) {
 }
 
 void print_consents(const json& answer) {
-  input::Table table({{"consent"},
-                      {"grantee"},
-                      {"purposes"},
-                      {"state"},
-                      {"attestation"},
-                      {"until"},
-                      {"product"},
-                      {"only for stay"}});
-  for (const auto& consent : answer["consents"]) {
-    table.add_row({text_at(consent, "consent"), text_at(consent, "grantee_name"),
-                   listed(consent["purposes"]), text_at(consent, "state"),
-                   text_at(consent, "attestation"), iso_time(number_at(consent, "to_ms")),
-                   text_at(consent, "product_name_en"),
-                   short_id(consent.value("encounter", json()))});
-  }
-  fmt::print("{}", table.text());
+  print_table(answer, "consents",
+              {"consent",
+               {"grantee", "grantee_name"},
+               "purposes",
+               "state",
+               "attestation",
+               {"until", "to_ms:time"},
+               {"product", "product_name_en"},
+               {"only for stay", "encounter:id"}});
   if (const auto left_out = number_at(answer, "not_confirmed_left_out")) {
     fmt::print("{} further consents are not confirmed and have no effect; they are not shown\n",
                left_out);
@@ -199,8 +192,7 @@ void add_give(CLI::App& group, Context& context) {
       "    --grantee 3f… --form 2026-0118\n"
       "  baolian consent give --person-file - --grantee 3f… --code-file code.txt");
   auto* options = add_action<GiveOptions>(*command, context, give, print_given);
-  command->add_option("--person", options->person, "number of the person");
-  command->add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  add_person_options(*command, options->person, options->person_file);
   command->add_option("--guardian", options->guardian,
                       "number of the guardian who gives it for a person under 18");
   command->add_option("--code-file", options->code_file,
@@ -328,13 +320,12 @@ void add_consent_commands(CLI::App& app, Context& context) {
   add_attestor_commands(*group, context);
   add_revoke(*group, context);
 
-  auto* list = group->add_subcommand("list", "Consents of a person");
-  list->footer("Example:\n  baolian consent list --person 999999198001010011");
-  const auto person = add_required(*list, "--person", "number of the person");
-  list->callback([person, &context] {
-    show(context, context.post("/v1/consents/query", {{"person", {{"value", *person}}}}),
-         print_consents);
-  });
+  add_command<v1::QueryConsents>(*group, context,
+                                 {"list",
+                                  "Consents of a person",
+                                  "Example:\n  baolian consent list --person 999999198001010011",
+                                  {{"--person"}}},
+                                 print_consents);
 }
 
 }  // namespace baolian::cli

@@ -36,26 +36,22 @@ std::string due_text(const json& letter) {
 
 void print_waiting(const json& answer) {
   constexpr const char* kHeld = " HELD: see `claim close-case --help`";
-  input::Table table({{"claim"}, {"person"}, {"about"}, {"due"}});
-  for (const auto& letter : answer["letters"]) {
-    table.add_row({text_at(letter, "claim"), text_at(letter, "person"), text_at(letter, "about"),
-                   due_text(letter) + (letter.value("held", false) ? kHeld : "")});
-  }
-  fmt::print("{}{} letters wait\n", table.text(), answer["letters"].size());
+  const auto due = [](const json& letter) {
+    return due_text(letter) + (letter.value("held", false) ? kHeld : "");
+  };
+  print_table(answer, "letters", {"claim", "person", "about", {"due", due}});
+  fmt::print("{} letters wait\n", answer["letters"].size());
 }
 
 void print_found(const json& answer) {
-  if (answer["letters"].empty()) {
-    fmt::print("this person has no claim whose letter this counter can hand over\n");
-    return;
-  }
-  input::Table table({{"claim"}, {"insurer"}, {"state"}, {"letter"}, {"due"}, {"product"}});
-  for (const auto& letter : answer["letters"]) {
-    table.add_row({text_at(letter, "claim"), text_at(letter, "insurer_name"),
-                   text_at(letter, "state"), text_at(letter, "letter"), due_text(letter),
-                   product_name_of(letter)});
-  }
-  fmt::print("{}", table.text());
+  print_table(answer, "letters",
+              {"claim",
+               {"insurer", "insurer_name"},
+               "state",
+               "letter",
+               {"due", due_text},
+               {"product", [](const json& one) { return product_name_of(one); }}},
+              "this person has no claim whose letter this counter can hand over\n");
 }
 
 /// Those that are owed first, by due time.

@@ -110,8 +110,7 @@ Result<json> read_own_notices(Context& context, const NoticeOptions& options) {
 /// Returns the option --kind.
 CLI::Option* add_notice_choice(CLI::App& command, NoticeOptions& options) {
   const auto names = enum_names(node::NoticeKind{});
-  command.add_option("--person", options.person, "the person's number");
-  command.add_option("--person-file", options.person_file, "file with that number; - = stdin");
+  add_person_options(command, options.person, options.person_file);
   command.add_option("--limit", options.limit, "without a person: at most so many; default 100")
       ->check(CLI::Range(std::uint64_t{1}, v1::kNoticesAtOnce));
   const std::vector<std::string> kinds(names.begin() + 1, names.end());

@@ -3,9 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <optional>
 
-#include "cli/persons/person_file.h"
 #include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
 #include "node/records/emergency/emergency_api.h"
@@ -14,19 +12,6 @@ namespace baolian::cli {
 namespace {
 
 using nlohmann::json;
-
-struct PatientOptions {
-  std::string person;
-  std::string person_file;
-  std::optional<std::string> emergency;
-  bool consented = false;
-};
-
-Result<json> find_patient_records(Context& context, const PatientOptions& options) {
-  TRY(const std::string number, read_one_person(context, options.person, options.person_file));
-  return context.call<node::v1::FindRecords>(
-      {.person = {number}, .emergency = options.emergency, .consented = options.consented});
-}
 
 void print_patient_records(const json& answer) {
   input::Table table({{"record"}, {"day"}, {"custodian"}, {"class"}, {"level"}, {"opens with"}});
@@ -90,20 +75,16 @@ std::string treatment_text(const json& treatment, const std::string& language) {
 }
 
 void add_record_find_command(CLI::App& record_group, Context& context) {
-  auto* command =
-      record_group.add_subcommand("find", "A patient's records; the question is recorded");
-  command->footer(
-      "With --consented or --emergency it also lists those of other hospitals and "
-      "pharmacies.\n\nExample:\n"
-      "  baolian record find --person-file - --emergency \"unconscious, no relatives\"");
-  auto* options =
-      add_action<PatientOptions>(*command, context, find_patient_records, print_patient_records);
-  command->add_option("--person", options->person, "number of the patient");
-  command->add_option("--person-file", options->person_file, "file with that number; - = stdin");
-  command->add_option_function<std::string>(
-      "--emergency", [options](const std::string& reason) { options->emergency = reason; },
-      "why the patient cannot consent");
-  command->add_flag("--consented", options->consented, "also what the patient's consents open")
+  add_command<v1::FindRecords>(
+      record_group, context,
+      {"find",
+       "A patient's records; the question is recorded",
+       "With --consented or --emergency it also lists those of other hospitals and "
+       "pharmacies.\n\nExample:\n"
+       "  baolian record find --person-file - --emergency \"unconscious, no relatives\"",
+       {{"--person", "--emergency: why the patient cannot consent", "--consented"}}},
+      print_patient_records)
+      .get_option("--consented")
       ->excludes("--emergency");
 }
 

@@ -5,10 +5,10 @@
 #include "cli/audit/audit_query.h"
 #include "cli/records/emergency_access.h"
 #include "cli/records/record_reading.h"
-#include "cli/runtime/commands.h"
-#include "cli/runtime/output.h"
+#include "cli/runtime/route_command.h"
 #include "crypto/base64.h"
 #include "formats/input/table.h"
+#include "node/claims/access/records_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -100,6 +100,19 @@ void add_request(CLI::App& group, Context& context) {
   add_reading(*command, context)->request = true;
 }
 
+void print_held_records(const json& answer) {
+  print_table(answer, "records",
+              {"record",
+               "version",
+               "class",
+               "level",
+               {"custodian", "custodian_name"},
+               {"held as", "held_as"}});
+  if (answer.value("next", json()).is_string()) {
+    print_filled(answer, "for the next page, add --after {next}\n");
+  }
+}
+
 }  // namespace
 
 void add_record_commands(CLI::App& app, Context& context) {
@@ -109,30 +122,15 @@ void add_record_commands(CLI::App& app, Context& context) {
   add_read(*group, context);
   add_request(*group, context);
 
-  auto* list = group->add_subcommand("list", "What this vault holds");
-  list->footer("Example:\n  baolian record list --limit 20");
-  auto limit = std::make_shared<std::size_t>(0);
-  list->add_option("--limit", *limit, "only so many, in the order of their ids")
+  add_command<v1::ListRecords>(*group, context,
+                               {"list",
+                                "What this vault holds",
+                                "Example:\n  baolian record list --limit 20",
+                                {{"--limit: only so many, in the order of their ids",
+                                  "--after: begin after this record id"}}},
+                               print_held_records)
+      .get_option("--limit")
       ->check(CLI::Range(1, 1000));
-  const auto after = add_optional(*list, "--after", "begin after this record id");
-  list->callback([limit, after, &context] {
-    std::string target = "/v1/records";
-    if (*limit > 0) target += fmt::format("?limit={}", *limit);
-    if (!after->empty()) target += (*limit > 0 ? "&after=" : "?after=") + *after;
-    show(context, context.get(target), [](const json& answer) {
-      input::Table table(
-          {{"record"}, {"version"}, {"class"}, {"level"}, {"custodian"}, {"held as"}});
-      for (const auto& record : answer["records"]) {
-        table.add_row({text_at(record, "record"), text_at(record, "version"),
-                       text_at(record, "class"), text_at(record, "level"),
-                       text_at(record, "custodian_name"), text_at(record, "held_as")});
-      }
-      fmt::print("{}", table.text());
-      if (answer.value("next", json()).is_string()) {
-        print_filled(answer, "for the next page, add --after {next}\n");
-      }
-    });
-  });
 
   auto* log = group->add_subcommand("log", "Who accessed this record");
   log->footer("Example:\n  baolian record log 77aa… --prove evidence.json");

@@ -121,7 +121,7 @@ Result<json> note_region_transfer(Context& context, const RegionAccountOptions& 
   if (!options.amount.empty()) {
     in.hospital_pays = options.amount.starts_with('-');
     TRY(in.amount_fen,
-        counter_amount(context, options.amount.substr(in.hospital_pays ? 1 : 0), "--amount"));
+        typed_amount(context, options.amount.substr(in.hospital_pays ? 1 : 0), "--amount"));
   }
   return context.call<v1::NoteRegionTransfer>(in);
 }

@@ -5,13 +5,13 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/runtime/member_names.h"
+#include "cli/runtime/route_command.h"
 #include "formats/input/risk/rules_file.h"
 #include "node/claims/insurer/risk/risk_api.h"
 
 namespace baolian::cli {
 namespace {
 
-namespace v1 = node::v1;
 using nlohmann::json;
 
 Result<json> publish_rule_files(const Context& context, const std::string& path) {
@@ -61,18 +61,19 @@ void name_flag_members(const std::map<std::string, std::string>& names, json& ro
   }
 }
 
-/// `rows`: the member with the list; nullptr if the answer is one flag.
-Result<json> with_flag_names(const Context& context, Result<json> answer, const char* rows) {
-  if (!answer) return answer;
-  TRY(const Profile profile, context.profile());
-  const auto names = member_names(profile);
-  name_flag_members(names, *answer);
-  if (rows == nullptr) return answer;
-  for (json& row : (*answer)[rows]) name_flag_members(names, row);
-  return answer;
+/// Of one flag, a list of flags, or a report.
+void add_flag_names(Context& context, json& answer) {
+  const auto profile = context.profile();
+  if (!profile) return;
+  const auto names = member_names(*profile);
+  name_flag_members(names, answer);
+  for (const char* rows : {"flags", "by_member"}) {
+    if (!answer.contains(rows)) continue;
+    for (json& row : answer[rows]) name_flag_members(names, row);
+  }
 }
 
-Result<json> ask_all_flags(const Context& context, const std::string& state) {
+Result<json> ask_all_flags(Context& context, const std::string& state) {
   v1::ListFlags::In in{
       .state = enum_from_name<v1::FlagChoice>(state).value_or(v1::FlagChoice::waiting),
       .limit = 1000};
@@ -83,7 +84,8 @@ Result<json> ask_all_flags(const Context& context, const std::string& state) {
     for (const json& flag : page["flags"]) out["flags"].push_back(flag);
     out["next"] = page["next"];
   }
-  return with_flag_names(context, std::move(out), "flags");
+  add_flag_names(context, out);
+  return out;
 }
 
 void print_flag_topic(const json& flag) {
@@ -104,10 +106,6 @@ void print_flag_list(const json& list) {
     print_flag_topic(flag);
   }
   print_rules_summary(list["rules"]);
-}
-
-Result<json> ask_one_flag(const Context& context, const v1::ShowFlag::In& in) {
-  return with_flag_names(context, context.call<v1::ShowFlag>(in), nullptr);
 }
 
 void print_one_flag(const json& flag) {
@@ -153,16 +151,6 @@ void print_one_flag(const json& flag) {
   }
 }
 
-struct FlagToClose {
-  v1::CloseFlag::In in;
-  std::string result;
-};
-
-Result<json> ask_flag_closing(const Context& context, FlagToClose options) {
-  options.in.result = enum_from_name<v1::FlagResult>(options.result);
-  return context.call<v1::CloseFlag>(options.in);
-}
-
 void print_closed_flag(const json& flag) {
   fmt::print("flag {} is closed as {}\n", short_id(flag["flag"]), text_at(flag, "state"));
   if (number_at(flag, "persons_to_notify") > 0) {
@@ -171,10 +159,6 @@ void print_closed_flag(const json& flag) {
   if (flag.value("awaits_correction", false)) {
     print_filled(flag, "This moves no money. Ask {hospital_name} to correct the bill.\n");
   }
-}
-
-Result<json> ask_risk_report(const Context& context, const v1::GetRiskReport::In& in) {
-  return with_flag_names(context, context.call<v1::GetRiskReport>(in), "by_member");
 }
 
 void print_flag_counts(const json& rows, const char* heading, const char* name,
@@ -238,27 +222,29 @@ void add_flag_commands(CLI::App& risk_group, Context& context) {
   list->add_option("--state", *state, "default: open flags, and marks that await a correction")
       ->check(CLI::IsMember({"waiting", "open", "confirmed", "unfounded", "all"}));
 
-  auto* one = risk_group.add_subcommand("show", "What a rule found; the look is recorded");
-  one->footer("Example:\n  baolian risk show 5d1c09ab");
-  auto* shown = add_action<v1::ShowFlag::In>(*one, context, ask_one_flag, print_one_flag);
-  one->add_option("flag", shown->flag, "its id, or its first digits")->required();
+  add_command<v1::ShowFlag>(risk_group, context,
+                            {.name = "show",
+                             .summary = "What a rule found; the access is recorded",
+                             .footer = "Example:\n  baolian risk show 5d1c09ab",
+                             .on_answer = add_flag_names},
+                            print_one_flag);
 
-  auto* end = risk_group.add_subcommand("close", "Close a mark with its result");
-  end->footer(
-      "Example:\n  baolian risk close 5d1c09ab --result unfounded --reason 'planned second stay'");
-  auto* closed = add_action<FlagToClose>(*end, context, ask_flag_closing, print_closed_flag);
-  end->add_option("flag", closed->in.flag, "its id, or its first digits")->required();
-  end->add_option("--result", closed->result,
-                  "confirmed: the bill was wrong, or the access was, and its persons get a notice")
-      ->required()
-      ->check(CLI::IsMember({"confirmed", "unfounded"}));
-  end->add_option("--reason", closed->in.reason, "in words")->required();
+  add_command<v1::CloseFlag>(
+      risk_group, context,
+      {"close",
+       "Close a mark with its result",
+       "Example:\n  baolian risk close 5d1c09ab --result unfounded --reason 'planned second stay'",
+       {{"flag",
+         "--result: confirmed: the bill was wrong, or the access was, and its persons get a notice",
+         "--reason"}}},
+      print_closed_flag);
 
-  auto* report = risk_group.add_subcommand("report", "The flags of a month and their results");
-  report->footer("Example:\n  baolian risk report --month 2026-12");
-  auto* in =
-      add_action<v1::GetRiskReport::In>(*report, context, ask_risk_report, print_risk_report);
-  report->add_option("--month", in->month, "default: this month");
+  add_command<v1::GetRiskReport>(risk_group, context,
+                                 {.name = "report",
+                                  .summary = "The flags of a month and their results",
+                                  .footer = "Example:\n  baolian risk report --month 2026-12",
+                                  .on_answer = add_flag_names},
+                                 print_risk_report);
 }
 
 }  // namespace baolian::cli

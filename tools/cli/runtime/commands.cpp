@@ -28,6 +28,11 @@ std::shared_ptr<const bool> add_switch(CLI::App& command, const char* name, cons
   return value;
 }
 
+void add_person_options(CLI::App& command, std::string& number, std::string& file) {
+  command.add_option("--person", number, "the person's number");
+  command.add_option("--person-file", file, "file with that number; - = stdin");
+}
+
 void on_run(CLI::App& command, Context& context, std::function<Result<void>()> work) {
   command.callback([&context, run = std::move(work)] {
     if (const Result<void> done = run(); !done) context.failed(done.error());

@@ -26,6 +26,8 @@ std::shared_ptr<const std::string> add_required(CLI::App& command, const char* n
 std::shared_ptr<const std::string> add_optional(CLI::App& command, const char* name,
                                                 const char* what, const char* initial = "");
 std::shared_ptr<const bool> add_switch(CLI::App& command, const char* name, const char* what);
+/// --person and --person-file, for read_one_person(). Both texts live as long as the command.
+void add_person_options(CLI::App& command, std::string& number, std::string& file);
 
 /// The command does `work` and reports the error that it returns.
 void on_run(CLI::App& command, Context& context, std::function<Result<void>()> work);

@@ -11,7 +11,6 @@
 #include "core/assert.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
-#include "formats/input/table.h"
 #include "ledger/genesis.h"
 
 namespace baolian::cli {
@@ -52,14 +51,18 @@ Result<fhir::FhirTime> read_time(std::string text) {
               "+08:00 at the end");
 }
 
-std::string member_cell(const nlohmann::json& row, const char* member,
+std::string member_cell(const nlohmann::json& row, const MemberColumn& column,
                         const std::string& currency) {
-  const auto found = row.find(member);
+  if (column.cell) return column.cell(row);
+  const std::string name(column.member.substr(0, column.member.find(':')));
+  const auto found = row.find(name);
   if (found == row.end() || found->is_null()) return "-";
-  const std::string_view name = member;
-  if (name.ends_with("_ms")) return table_time(number_at(row, member));
-  if (name.ends_with("_fen")) return money_at(row, member, currency);
-  return found->is_array() ? listed(*found, "-") : text_at(row, member);
+  if (column.member.ends_with(":id")) return short_id(*found);
+  if (column.member.ends_with(":time")) return iso_time(number_at(row, name.c_str()));
+  if (name.ends_with("_ms")) return table_time(number_at(row, name.c_str()));
+  if (name.ends_with("_fen")) return money_at(row, name.c_str(), currency);
+  if (found->is_boolean()) return *found == true ? "yes" : "no";
+  return found->is_array() ? listed(*found, "-") : text_at(row, name.c_str());
 }
 
 }  // namespace
@@ -91,6 +94,20 @@ Result<std::uint64_t> parse_end_time(const std::string& text) {
   if (parsed.precision == fhir::Precision::day) return parsed.at.value + kDayMs;
   const bool has_fraction = text.contains('.');
   return parsed.at.value + (has_fraction ? 0 : 1'000);
+}
+
+Result<std::uint64_t> typed_amount(const Context& context, std::string text,
+                                   std::string_view option) {
+  TRY(const ledger::Genesis genesis, context.genesis());
+  const std::string written = text;
+  std::erase(text, ',');
+  const auto out = fhir::parse_amount(text, genesis.minor_digits);
+  // "16,20" must not count as 1,620.
+  if (out && (text == written ||
+              fhir::format_money(*out, genesis.minor_digits, "").starts_with(written))) {
+    return out;
+  }
+  return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
 }
 
 std::string text_at(const nlohmann::json& object, const char* name) {
@@ -128,17 +145,27 @@ std::string member_table(const nlohmann::json& answer, const char* rows,
     const bool is_right =
         name.ends_with("_fen") ||
         (!name.ends_with("_ms") && std::any_of(list.begin(), list.end(), has_number));
-    headings.push_back({column.heading, is_right ? input::Align::right : input::Align::left});
+    headings.push_back({column.heading, is_right ? input::Align::right : column.align});
   }
   input::Table table(std::move(headings));
-  const std::string currency = answer.value("currency", "CNY");
+  const std::string named = exact_text_at(answer, "currency");
+  const std::string currency = named.empty() ? "CNY" : named;
   for (const nlohmann::json& row : list) {
     std::vector<std::string> cells;
     cells.reserve(columns.size());
-    for (const MemberColumn& one : columns) cells.push_back(member_cell(row, one.member, currency));
+    for (const MemberColumn& one : columns) cells.push_back(member_cell(row, one, currency));
     table.add_row(std::move(cells));
   }
   return table.text();
+}
+
+void print_table(const nlohmann::json& answer, const char* rows,
+                 const std::vector<MemberColumn>& columns, const char* none) {
+  fmt::print("{}", member_table(answer, rows, columns, none));
+}
+
+void print_next_page(const nlohmann::json& answer) {
+  if (!exact_text_at(answer, "next").empty()) print_filled(answer, "more: --after {next}\n");
 }
 
 void print_filled(const nlohmann::json& object, std::string_view text) {

@@ -2,12 +2,14 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "cli/runtime/client.h"
 #include "core/codec.h"
+#include "formats/input/table.h"
 
 namespace baolian::cli {
 
@@ -30,6 +32,9 @@ Result<std::uint64_t> parse_time(const std::string& text);
 /// The same for the end of a period, which is not included: a bare date includes that day, a time
 /// without fraction that second, as tables show it.
 Result<std::uint64_t> parse_end_time(const std::string& text);
+/// Minor units of "16200.00" or "16,200.00" in the chain's currency. The error names `option`.
+Result<std::uint64_t> typed_amount(const Context& context, std::string text,
+                                   std::string_view option);
 
 inline constexpr std::size_t kShortIdDigits = 8;
 /// The answer for people: its ids have only the digits that a command needs (short_ids.h).
@@ -60,15 +65,30 @@ std::int64_t signed_number_at(const nlohmann::json& object, const char* name);
 /// Its signed_money(); "-" if it is no number.
 std::string money_at(const nlohmann::json& object, const char* name, const std::string& currency);
 
+/// A column that shows a member of each row, or what a function makes of the row.
 struct MemberColumn {
+  using Cell = std::function<std::string(const nlohmann::json& row)>;
+  MemberColumn(std::string title, const char* name) : heading(std::move(title)), member(name) {}
+  /// The member's name is the heading.
+  MemberColumn(const char* name) : heading(name), member(name) {}
+  MemberColumn(std::string title, Cell function, input::Align side = input::Align::left)
+      : heading(std::move(title)), cell(std::move(function)), align(side) {}
+
   std::string heading;
-  const char* member;
+  std::string_view member;
+  Cell cell;
+  input::Align align = input::Align::left;
 };
 /// The table of the list `rows` in an answer; `none` if it is given and the list is empty. A member
-/// `*_ms` is a table_time(), `*_fen` is money in the answer's currency, and a list is listed().
-/// Money and numbers are aligned right.
+/// `*_ms` is a table_time(), `*_fen` is money in the answer's currency, a list is listed(), and a
+/// flag is yes or no. "name:time" is an iso_time(), and "name:id" a short_id(). Money and numbers
+/// are aligned right.
 std::string member_table(const nlohmann::json& answer, const char* rows,
                          const std::vector<MemberColumn>& columns, const char* none = nullptr);
+void print_table(const nlohmann::json& answer, const char* rows,
+                 const std::vector<MemberColumn>& columns, const char* none = nullptr);
+/// Says how to get the next page, if the answer has one.
+void print_next_page(const nlohmann::json& answer);
 
 /// Prints a text with members of `object` in it: "{name}" is text_at(), "{name:d}" is number_at()
 /// and "{name:time}" is the iso_time() of that number.

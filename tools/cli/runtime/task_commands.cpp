@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <iostream>
 
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/stop_dialog.h"
 #include "cli/runtime/terminal.h"
 #include "node/runtime/tasks/tasks_api.h"
@@ -34,7 +35,7 @@ void print_tasks(const json& answer) {
     }
     fmt::print("  {}  {}\n", short_task_id(task), text_at(task, "label"));
   }
-  if (answer.at("next").is_string()) fmt::print("more: --after {}\n", text_at(answer, "next"));
+  print_next_page(answer);
   fmt::print("'baolian task show ID' has the facts and choices.\n");
 }
 
@@ -118,21 +119,21 @@ void add_task_commands(CLI::App& app, Context& context) {
   use_stop_dialog({facts_text, person_goes_on});
   CLI::App& group = *add_group(app, "task", "To do: what waits for you");
 
-  CLI::App& list = *group.add_subcommand("list", "The open tasks of your roles");
-  list.footer("Example: baolian task list");
-  auto* page = add_action<v1::ListTasks::In>(
-      list, context, [&context](const auto& in) { return context.call<v1::ListTasks>(in); },
+  add_command<v1::ListTasks>(
+      group, context,
+      {"list",
+       "The open tasks of your roles",
+       "Example: baolian task list",
+       {{"--kind: only this kind, such as order_unknown",
+         "--after: the last task of the page before, by its first digits", "--limit"}}},
       print_tasks);
-  list.add_option("--kind", page->kind, "only this kind, such as order_unknown");
-  list.add_option("--after", page->after, "the last task of the page before, by its first digits");
-  list.add_option("--limit", page->limit, "rows; default 100");
 
-  CLI::App& one = *group.add_subcommand("show", "The facts and choices of a task");
-  one.footer("Example: baolian task show order_unknown-3f9a01c2");
-  auto* shown = add_action<v1::ShowTask::In>(
-      one, context, [&context](const auto& in) { return context.call<v1::ShowTask>(in); },
-      print_task);
-  one.add_option("task", shown->task, "as 'task list' shows it")->required();
+  add_command<v1::ShowTask>(group, context,
+                            {"show",
+                             "The facts and choices of a task",
+                             "Example: baolian task show order_unknown-3f9a01c2",
+                             {{"task: as 'task list' shows it"}}},
+                            print_task);
 
   CLI::App& answer = *group.add_subcommand("answer", "Answer a task on the facts that you saw");
   answer.footer(
