@@ -67,7 +67,7 @@ std::string correction_note(const json& access) {
 input::Table access_table() {
   return input::Table({{"time (" + zone_text() + ")"},
                        {"reader"},
-                       {"member"},
+                       {"user"},
                        {"role"},
                        {"by"},
                        {"purpose"},
@@ -86,7 +86,7 @@ void add_access_row(input::Table& table, const json& access) {
        is_for_person ? "person"
        : access.contains("letter_for_name")
            ? "program, letter for " + text_at(access, "letter_for_name")
-       : access.value("for_unnamed_person", false) ? "program, for an unnamed member"
+       : access.value("for_unnamed_person", false) ? "program, for an unnamed user"
                                                    : text_at(access, "read_by"),
        purpose_words(access), basis_words(access), outcome_words(access),
        short_id(access.value("record", json())) + correction_note(access)});
@@ -125,7 +125,7 @@ void print_left_out(const json& answer) {
         std::pair{"questions_lost", "questions that these institutions no longer know"},
         std::pair{"late_accesses", "late or corrected lines of logs; ask again later"},
         std::pair{"looks_at_log_lines",
-                  "looks at log lines whose patient was unknown or corrected"},
+                  "accesses to log lines whose patient was unknown or corrected"},
         std::pair{"questions_cut", "further questions; ask for shorter periods"}}) {
     const std::string names = names_of(what);
     if (!names.empty()) fmt::print("NOT INCLUDED: {}: {}\n", text, names);
@@ -153,12 +153,12 @@ void print_left_out(const json& answer) {
   }
   if (!names_of("own_denials_of_version_1").empty()) {
     fmt::print(
-        "NOT INCLUDED: what an institution refused to its own members before the chain had "
+        "NOT INCLUDED: what an institution refused to its own users before the chain had "
         "protocol version 2.\nThe chain did not record that\n");
   }
   if (!names_of("visits_under_old_keys").empty()) {
     fmt::print(
-        "NOT INCLUDED: visits from before the evaluators. This node lacks their key; ask the "
+        "NOT INCLUDED: visits from before the key holders. This node lacks their key; ask the "
         "bureau\n");
   }
   if (!names_of("visits_under_destroyed_keys").empty()) {
@@ -365,7 +365,8 @@ void add_person(CLI::App& group, Context& context) {
       "For auditors and officers of the bureau or regulator, and for a hospital's data officer "
       "when\n"
       "the person asks at the counter. The question is recorded before it is answered; other\n"
-      "members learn that you asked, not about whom. A bureau or regulator asks all institutions;\n"
+      "institutions learn that you asked, not about whom. A bureau or regulator asks all "
+      "institutions;\n"
       "only nodes that have something to add get the number.\n\n"
       "Examples:\n"
       "  baolian audit person --number 999999198001010011\n"
@@ -522,14 +523,14 @@ Result<json> ask_denials(Context& context, const DenialOptions& options) {
 void add_denials(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("denials", "Which accesses were refused, and why");
   command->footer(
-      "Of everybody, or of one institution's members, or for one record or person.\n\n"
+      "Of everybody, or of one institution's users, or for one record or person.\n\n"
       "Examples:\n"
       "  baolian audit denials --from 2026-11-01\n"
       "  baolian audit denials --institution hospital-a --prove proof.json\n"
       "  baolian audit denials --number 999999198001010011");
   auto options = std::make_shared<DenialOptions>();
   auto* institution = command->add_option("--institution", options->institution,
-                                          "whose members were refused: name, short name or id");
+                                          "whose users were refused: name, short name or id");
   auto* record = command->add_option("--record", options->record, "record id, or its first digits");
   options->person.add_to(*command);
   institution->excludes(record);

@@ -53,7 +53,7 @@ Result<void> open_own_escrows(const Context& context, json& answer, json& files)
     const auto kept = node::open_escrow(*key, sealed);
     if (!kept) {
       return fail(Errc::not_authorized,
-                  "this escrow is sealed to another person: ask as the member of role "
+                  "this escrow is sealed to another person: ask as the user of role "
                   "escrow_reader that `baolian audit members` shows. A bill that came under an "
                   "order opens alone with `baolian record read " +
                       text_at(answer, "record") + " --purpose HLEGAL`");
@@ -117,10 +117,10 @@ Result<json> ask_claim(Context& context, const ClaimOptions& options) {
 void print_lines(const json& decision, const std::string& currency) {
   input::Table table(
       {{"  invoice", input::Align::right},
-       {"liability", input::Align::right},
+       {"coverage", input::Align::right},
        {"covered", input::Align::right},
        {"by deductible and tiers", input::Align::right},
-       {decision.contains("granted_fen") ? "granted" : "paid", input::Align::right}});
+       {decision.contains("granted_fen") ? "approved" : "paid", input::Align::right}});
   for (const json& line : decision["lines"]) {
     table.add_row({number_at(line, "invoice") == 0 ? "fixed benefit" : text_at(line, "invoice"),
                    text_at(line, "liability"), money(number_at(line, "eligible_fen"), currency),
@@ -183,8 +183,10 @@ void print_ordered_bill(const Context& context, const json& answer, const std::s
     print_filled(answer, "\nversion {bill_version:d} of the bill, the newest");
   fmt::print("\n{}\n", bill_text(*bill, bill_money(context), language));
   for (const json& paper : answer.value("papers", json::array())) {
-    fmt::print("paper of this claim: baolian record read {} --purpose HLEGAL --output FILE\n",
-               input::printable(paper.get<std::string>()));
+    fmt::print(
+        "supporting document of this claim: baolian record read {} --purpose HLEGAL --output "
+        "FILE\n",
+        input::printable(paper.get<std::string>()));
   }
 }
 
@@ -292,7 +294,7 @@ Result<json> request_bill(Context& context, const OrderOptions& options) {
 void add_request_bill(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("request-bill", "Request a claim's bill under an order");
   command->footer(
-      "For a member of role lawful_access at the regulator. You sign; a second person\n"
+      "For a user of role lawful_access at the regulator. You sign; a second person\n"
       "signs with `baolian audit approve FILE` within 24 hours, and the hospital sends the bill.\n"
       "The chain shows that a bill was requested by law; the reference stays with you.\n\n"
       "Example:\n  baolian audit request-bill 41d0aa17 --order 浙0212-2026-0417");
@@ -353,7 +355,7 @@ void print_approved(const json& answer) {
 void add_approve(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("approve", "Approve a request for a bill, as second person");
   command->footer(
-      "For another member of role lawful_access, compliance or auditor of the same institution.\n\n"
+      "For another user of role lawful_access, compliance or auditor of the same institution.\n\n"
       "Example:\n  baolian audit approve bill-request-41d0aa17c3f2.json");
   const auto file = add_required(*command, "file", "written by `baolian audit request-bill`");
   command->callback([file, &context] {

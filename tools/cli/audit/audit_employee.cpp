@@ -94,7 +94,7 @@ void print_employee_gaps(const json& answer) {
        "accesses in the employer's own systems that it has not reported, or under a login\nthat "
        "its list of staff did not give to this employee"},
       {"no_answer", "which reported accesses the employer has corrected; its node does not answer"},
-      {"no_member", "accesses to vaults. No member has this id, so it was read as a reader code"},
+      {"no_member", "accesses to vaults. No user has this id, so it was read as a reader code"},
       {"staff_log_elsewhere",
        "the staff log, with letters and refusals that are not on the chain; ask the employer"},
       {"acts_of_others", "operations in which your institution takes no part; ask the bureau"}};
@@ -195,7 +195,7 @@ void add_employee_commands(CLI::App& audit_group, Context& context) {
       [&context](const json& answer) { print_employee(context, answer); });
   accesses->add_option("employee", options->query.id, kWho)->required();
   accesses->add_option("--institution", options->institution,
-                       "the employer of a reported reader who is no member");
+                       "the employer of a reported reader who is no user");
   add_period_options(*accesses, options->query);
 
   auto* attested =

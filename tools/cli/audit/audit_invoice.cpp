@@ -169,7 +169,7 @@ void add_question(CLI::App& group, Context& context) {
   command->callback([height, leaf, &context] {
     show(context, context.get(fmt::format("/v1/audit/questions/{}/{}", *height, *leaf)),
          [](const json& answer) {
-           print_filled(answer, "time        {time_ms:time}\nmember      {member}\n");
+           print_filled(answer, "time        {time_ms:time}\nuser        {member}\n");
            for (const char* name : {"question", "about", "reason", "salt", "canonical"}) {
              fmt::print("{:<11} {}\n", name, text_at(answer, name));
            }

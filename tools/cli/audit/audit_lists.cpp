@@ -22,8 +22,8 @@ std::string deadline_words(const std::string& kind) {
   if (kind == "insurer_request") return "request the bill";
   if (kind == "hospital_release") return "release the bill";
   if (kind == "insurer_decide") return "decide";
-  if (kind == "person_paper") return "bring a paper";
-  if (kind == "insurer_review") return "review by a person";
+  if (kind == "person_paper") return "bring a supporting document";
+  if (kind == "insurer_review") return "manual review";
   if (kind == "insurer_pay") return "pay";
   if (kind == "insurer_explain") return "explain";
   if (kind == "insurer_receive") return "receive the bill";
@@ -286,7 +286,7 @@ void print_members(const json& answer) {
     fmt::print("{} ({}{}{}){}\n", text_at(institution, "name"), listed(institution["kinds"]),
                region.empty() ? "" : ", ", input::printable(region),
                standing == "active" ? "" : ", now " + standing);
-    input::Table table({{"  member"}, {"kind"}, {"roles"}, {"valid from"}, {"until"}});
+    input::Table table({{"  user"}, {"kind"}, {"roles"}, {"valid from"}, {"until"}});
     for (const json& member : institution["members"]) {
       const std::uint64_t from = number_at(member, "valid_from_ms");
       const std::uint64_t to = number_at(member, "valid_to_ms");
@@ -294,19 +294,17 @@ void print_members(const json& answer) {
                      listed(member["roles"]), from == 0 ? "the beginning" : table_time(from),
                      table_time(to)});
     }
-    fmt::print("{}\n", institution["members"].empty() ? "  no valid member\n" : table.text());
+    fmt::print("{}\n", institution["members"].empty() ? "  no valid user\n" : table.text());
     if (institution["next"].is_string()) {
-      fmt::print(
-          "INCOMPLETE: this institution has further members; the API gives them in pages\n\n");
+      fmt::print("INCOMPLETE: this institution has further users; the API gives them in pages\n\n");
     }
   }
 }
 
 void add_members(CLI::App& group, Context& context) {
-  auto* command =
-      group.add_subcommand("members", "Who the institutions and members were on a date");
+  auto* command = group.add_subcommand("members", "Who the institutions and users were on a date");
   command->footer(
-      "Members are persons and programs with a key; the chain knows their roles, not their "
+      "Users and service accounts have a key; the chain knows their roles, not their "
       "names.\nThe genesis file lists those of the first day.\n\n"
       "Example:\n  baolian audit members --on 2026-11-22");
   const auto on =

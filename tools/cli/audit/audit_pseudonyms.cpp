@@ -1,4 +1,4 @@
-// How many pseudonyms each institution asked this evaluator for, and wrong answers.
+// How many pseudonyms each institution asked this key holder for, and wrong answers.
 #include <fmt/format.h>
 
 #include "cli/audit/audit_query.h"
@@ -27,9 +27,11 @@ void print_question_counts(const json& answer) {
 }
 
 void print_pseudonyms(const json& answer) {
-  if (answer["evaluators"].empty()) return fmt::print("this network has no evaluators\n");
-  for (const json& one : answer["evaluators"]) print_filled(one, "evaluator  {institution_name}\n");
-  for (const json& one : answer["keys"]) print_filled(one, "keys from  {from}: {state}\n");
+  if (answer["evaluators"].empty())
+    return fmt::print("this network has no pseudonym key holders\n");
+  for (const json& one : answer["evaluators"])
+    print_filled(one, "key holder  {institution_name}\n");
+  for (const json& one : answer["keys"]) print_filled(one, "keys from   {from}: {state}\n");
   fmt::print("\n");
   const json uncounted = answer.value("uncounted", json::array());
   if (!answer["questions"].empty()) {
@@ -38,14 +40,15 @@ void print_pseudonyms(const json& answer) {
     print_filled(answer,
                  uncounted.empty() ? "no questions in {month}\n" : "no counts of {month}\n");
   } else {
-    fmt::print("this institution is no evaluator; an auditor of an evaluator sees the questions\n");
+    fmt::print(
+        "this institution is no key holder; an auditor of a key holder sees the questions\n");
   }
   for (const json& one : uncounted) {
     print_filled(one, one["from_ms"].is_null()
                           ? "INCOMPLETE: counts before {to_ms:time} may be missing: this node "
-                            "lost its data, or was no evaluator yet. Ask another evaluator\n"
+                            "lost its data, or was no key holder yet. Ask another key holder\n"
                           : "INCOMPLETE: counts from {from_ms:time} to {to_ms:time} are missing: "
-                            "this node was restored from a backup. Ask another evaluator\n");
+                            "this node was restored from a backup. Ask another key holder\n");
   }
   for (const json& one : answer["wrong_answers"]) {
     print_filled(one,
@@ -60,7 +63,7 @@ void add_pseudonyms_command(CLI::App& group, Context& context) {
   add_command<v1::AuditPseudonyms>(
       group, context,
       {"pseudonyms", "How many pseudonyms each institution asked this key holder for",
-       "An evaluator sees counts, never a number or a pseudonym. An institution that asks for far\n"
+       "A key holder sees counts, never a number or a pseudonym. An institution that asks for far\n"
        "more persons than it serves may be trying numbers.\n\n"
        "Example:\n  baolian audit pseudonyms --month 2027-03"},
       print_pseudonyms);

@@ -234,7 +234,7 @@ Result<void> write_answer_file(ApiClient& client, json file, const std::string& 
 void print_who_asked(const json& answer) {
   const json questions = answer.value("questions", json::array());
   input::Table table(
-      {{"time (" + zone_text() + ")"}, {"who asked"}, {"member"}, {"role"}, {"question"}});
+      {{"time (" + zone_text() + ")"}, {"who asked"}, {"user"}, {"role"}, {"question"}});
   for (const json& row : questions) {
     table.add_row({table_time(number_at(row, "time_ms")), text_at(row, "institution_name"),
                    named_member(row, "member"), listed(row["roles"], "-"), text_at(row, "topic")});

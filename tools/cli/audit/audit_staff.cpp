@@ -43,7 +43,7 @@ void print_staff(const json& answer) {
 
 std::string staff_table(const json& entries) {
   input::Table table(
-      {{"time (" + zone_text() + ")"}, {"member"}, {"action"}, {"about"}, {"evidence"}});
+      {{"time (" + zone_text() + ")"}, {"user"}, {"action"}, {"about"}, {"evidence"}});
   for (const json& entry : entries) {
     const bool is_member =
         exact_text_at(entry, "member").find_first_not_of('0') != std::string::npos;
@@ -60,7 +60,7 @@ void add_staff_command(CLI::App& group, Context& context) {
   command->footer(
       "Consents, revocations, withdrawals, reviews, letters and one-time codes at this\n"
       "institution's counters, with the employee and the evidence, also attempts that the\n"
-      "chain or the attestor refused. Adjusters' decisions, also to ask for a paper, as\n"
+      "chain or the attestor refused. Adjusters' decisions, also to ask for a document, as\n"
       "\"claim review\". All employees' questions about persons.\n\n"
       "Example:\n  baolian audit staff --from 2026-12-01 --to 2026-12-31");
   auto* query = add_action<StaffQuery>(*command, context, ask_staff, print_staff);

@@ -206,7 +206,7 @@ void print_counter_times(const json& answer) {
                       {"share", input::Align::right},
                       {"undecided", input::Align::right},
                       {"median time", input::Align::right},
-                      {"to a person", input::Align::right}});
+                      {"manual", input::Align::right}});
   for (const json& one : answer["insurers"]) {
     const std::uint64_t all = number_at(one, "settlements");
     const std::uint64_t at_counter = number_at(one, "at_counter");

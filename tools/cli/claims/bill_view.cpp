@@ -258,7 +258,7 @@ std::string grant_text(const json& decision, const std::string& currency) {
     out = "decided again because " + cause->second + "\n";
   }
   if (granted != paid) {
-    out += "granted " + money(granted, currency) + "; paid " + money(paid, currency);
+    out += "approved " + money(granted, currency) + "; paid " + money(paid, currency);
     if (granted > paid)
       out += "; set off " + money(granted - paid, currency) + " that other bills paid too much";
     if (paid > granted + overpaid)

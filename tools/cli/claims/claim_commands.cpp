@@ -134,7 +134,7 @@ void print_timeline(const json& answer) {
 void add_bill(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("bill", "The hospital's bill of a claim, as tables");
   command->footer(
-      "Diagnoses, invoices and items. The access is recorded in your name. Papers that were "
+      "Diagnoses, invoices and items. The access is recorded in your name. Documents that were "
       "brought\n"
       "to the claim are listed; `baolian record read` shows them.\n\nExamples:\n"
       "  baolian claim bill 41d0…\n"

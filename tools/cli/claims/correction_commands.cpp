@@ -100,7 +100,7 @@ void add_correction_commands(CLI::App& group, Context& context) {
   add_command<v1::ListOverpayments>(
       group, context,
       {"overpayments", "What persons were paid too much",
-       "Lists the open cases of overpaid policy years, each with the claim on which to book\n"
+       "Lists the tasks of overpaid policy years, each with the claim on which to book\n"
        "'claim money-back'. The access to these claims is recorded in your name.\n\nExample:\n"
        "  baolian claim overpayments",
        kNoOptions, "overpayments"},

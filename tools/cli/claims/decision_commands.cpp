@@ -130,8 +130,9 @@ Result<json> supplement(Context& context, const std::string& claim, const std::s
 void add_supplement(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("supplement", "Bring what a claim waits for");
   command->footer(
-      "--facts is JSON: classes of items that had none, and lines that were missing; the program\n"
-      "decides on them. 'item' and 'invoice' are indexes: the numbers of 'claim bill' less 1.\n"
+      "--facts is JSON: classes of items that had none, and lines that were missing; the node\n"
+      "decides on them automatically. 'item' and 'invoice' are indexes: the numbers of\n'claim "
+      "bill' less 1.\n"
       "  {\"items\": [{\"item\": 0, \"class\": \"C\"}],\n"
       "   \"lines\": [{\"invoice\": 0, \"name\": \"床位费\", \"code\": \"110900001\",\n"
       "              \"amount\": \"75.00\", \"class\": \"B\"}]}\n"
@@ -140,8 +141,8 @@ void add_supplement(CLI::App& group, Context& context) {
       "Examples:\n  baolian claim supplement 41d0… --facts classes.json\n"
       "  baolian claim supplement 41d0… --paper receipt.pdf");
   const auto id = add_required(*command, "claim", "claim id");
-  const auto file = add_optional(*command, "--facts", "facts for the program (JSON)");
-  const auto paper = add_optional(*command, "--paper", "a document for people");
+  const auto file = add_optional(*command, "--facts", "facts for the automatic decision (JSON)");
+  const auto paper = add_optional(*command, "--paper", "a supporting document for adjusters");
   command->get_option("--facts")->excludes("--paper");
   command->callback([id, file, paper, &context] {
     show(context, supplement(context, *id, *file, *paper),
@@ -324,7 +325,8 @@ void add_payout_command(CLI::App& audit_group, Context& context) {
   command->footer(
       "--open opens the bill (a recorded access) and every commitment of the decision, runs the\n"
       "engine on the same inputs and compares to the last minor unit. It\n"
-      "also replays the policy year, and names each grant that the replay no longer gives.\n\n"
+      "also replays the policy year, and names each approved benefit that the replay no longer "
+      "gives.\n\n"
       "Example:\n  baolian audit payout 41d0… --open");
   const auto id = add_required(*command, "claim", "claim id");
   const auto open = add_switch(*command, "--open", "open the amounts: for auditors of the insurer");

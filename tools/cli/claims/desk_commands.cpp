@@ -103,7 +103,7 @@ std::string choice_payout(const json& payout, const BillMoney& unit) {
   };
   const bool differs =
       payout.contains("granted_fen") && payout["granted_fen"] != payout["payable_fen"];
-  return text("payable_fen") + (differs ? " (granted " + text("granted_fen") + ")" : "");
+  return text("payable_fen") + (differs ? " (approved " + text("granted_fen") + ")" : "");
 }
 
 void print_candidates(const json& diagnosis, const BillMoney& unit) {

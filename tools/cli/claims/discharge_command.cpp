@@ -179,13 +179,14 @@ Result<void> add_payment_statement(const Context& context, const DischargeOption
 void add_payment_options(CLI::App& command, DischargeOptions& options) {
   command.add_option("--paid", options.paid,
                      "for one stay: what the patient has paid in all, less refunds that were\n"
-                     "handed out. Without a receipt, a correction refunds nothing");
+                     "handed out. Without this amount, a correction refunds nothing");
   command.add_option("--refund", options.refund,
                      "for one corrected stay: what goes back to patient and insurers together;\n"
                      "0.00 if only the report was wrong");
   command.add_flag("--confirm-refund", options.confirm_refund,
-                   "confirm that --refund or --paid lowers the recorded receipt");
-  command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
+                   "confirm that --refund or --paid lowers the amount collected");
+  command.add_flag("--above-bill", options.above_bill,
+                   "confirm an amount collected above the bill");
 }
 
 /// Names only the options that are given.
@@ -294,7 +295,7 @@ void print_discharges(const json& answer) {
       print_filled(claim, "  claim {claim} at {insurer_name}\n");
     }
     for (const auto& problem : discharge.value("problems", json::array())) {
-      fmt::print("  problem: {}\n", input::printable(problem.get<std::string>()));
+      fmt::print("  warning: {}\n", input::printable(problem.get<std::string>()));
     }
     for (const auto& warning : discharge.value("warnings", json::array())) {
       print_filled(warning, "  warning: {text}\n");
@@ -314,7 +315,7 @@ void print_discharges(const json& answer) {
     }
     if (discharge.value("outcome", "") == "rejected") continue;
     for (const auto& fault : discharge.value("faults", json::array())) {
-      print_filled(fault, "  reported in spite of this fault: {text}\n");
+      print_filled(fault, "  reported in spite of this validation error: {text}\n");
     }
   }
   const auto& skipped = answer.value("skipped", json::array());
@@ -348,8 +349,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "To correct a bill, send the stay again: its claims remain and insurers decide again. A\n"
       "stay whose Claims are all cancelled is reversed. The file must show what it replaces: by\n"
       "the old invoice, a later meta.lastUpdated, or --bill-version.\n\n"
-      "A bill that is outdated or has faults is rejected, and the exit code is 3. If it is right\n"
-      "all the same, send it again with --accept and the fingerprint that was shown.\n\n"
+      "A bill that is outdated or has validation errors is rejected, with exit code 3. If it is\n"
+      "right all the same, send it again with --accept and the fingerprint that was shown.\n\n"
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; or the calls of the national insurance interface\n"
@@ -368,7 +369,7 @@ void add_discharge_command(CLI::App& app, Context& context) {
   command->add_flag("--base-cost-item", options->base_cost_item,
                     "where the items of an invoice are less than its total, add one line of the\n"
                     "difference, named as added: Synthea puts an encounter's base cost into the\n"
-                    "total only. Said as the problem base_cost_item_added");
+                    "total only. Said as the warning base_cost_item_added");
   command->add_option("--currency", options->currency,
                       "with --dry-run: ISO 4217 code the amounts must be in, or 'any'");
   command->add_option("--utc-offset", options->utc_offset_minutes,

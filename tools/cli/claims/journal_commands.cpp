@@ -70,7 +70,7 @@ void print_journal(const json& answer) {
   if (answer["entries"].empty()) return fmt::print("the journal has no such entry\n");
   const std::string currency = text_at(answer, "currency");
   input::Table table(
-      {{"time"}, {"stay or claim"}, {"debit"}, {"credit"}, {"amount"}, {"reference"}, {"member"}});
+      {{"time"}, {"stay or claim"}, {"debit"}, {"credit"}, {"amount"}, {"reference"}, {"user"}});
   for (const json& one : answer["entries"]) {
     const bool has_number = !exact_text_at(one, "number").empty();
     table.add_row({table_time(number_at(one, "at_ms")),

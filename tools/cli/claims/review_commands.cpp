@@ -93,7 +93,7 @@ Result<v1::RulingInput> ruling_body(const ReviewOptions& options, const BillMone
     out.refused_items.push_back({one.number, one.value});
   }
   for (const std::string& text : options.expenses) {
-    TRY(const Entry one, read_entry(text, "--expense", "LIABILITY=AMOUNT, such as 2=50000.00"));
+    TRY(const Entry one, read_entry(text, "--expense", "COVERAGE=AMOUNT, such as 2=50000.00"));
     TRY(const std::uint64_t amount, fhir::parse_amount(one.value, money.minor_digits));
     out.expenses.push_back({one.number, amount});
   }
@@ -254,7 +254,7 @@ void print_objections(const json& answer, const BillMoney& money) {
     std::string expense = fhir::format_money(number_at(one, "amount_fen"), money.minor_digits, "");
     std::erase(expense, ',');
     fmt::print(
-        "note: items may belong to liability {0}, on which persons decide. Without it the claim\n"
+        "note: items may belong to coverage {0}, which is decided manually. Without it the claim\n"
         "pays {1}; with '--expense {0}={2}' it pays {3}\n",
         number_at(one, "liability"), money_text(answer, due_field(answer), money), expense,
         money_text(one, due_field(answer), money));
@@ -274,7 +274,7 @@ Result<void> confirm_payout(const Context& context, const json& proposal) {
   if (typed == "y" || typed == "Y" || typed == "yes") return ok();
   return fail(
       Errc::bad_argument,
-      "nothing was signed; decide again, with --expense if the items belong to that liability");
+      "nothing was signed; decide again, with --expense if the items belong to that coverage");
 }
 
 Result<json> review(Context& context, const ReviewOptions& options) {
@@ -316,7 +316,7 @@ void print_preview(const Context& context, const ReviewOptions& options, const j
     fmt::print("{}\n", bill_text(*bill, money, options.language));
   }
   for (const auto& paper : answer.value("papers", json::array())) {
-    fmt::print("a paper was brought: baolian record read {} --purpose HPAYMT\n",
+    fmt::print("a supporting document was brought: baolian record read {} --purpose HPAYMT\n",
                paper.get<std::string>());
   }
   fmt::print("{}\n",
@@ -347,7 +347,7 @@ void print_review(const Context& context, const ReviewOptions& options, const js
   }
   print_objections(shown, money);
   if (answer.contains("waits_for")) {
-    print_filled(answer, "signed; it is posted by itself. Waits for: {waits_for}\n");
+    print_filled(answer, "signed; the node sends it by itself. Waits for: {waits_for}\n");
   }
 }
 
@@ -364,7 +364,7 @@ void add_entries(CLI::App& command, ReviewOptions& options) {
       "CODE=CANDIDATE: what an ambiguous diagnosis means, as 'claim options' lists\n"
       "it; may be repeated");
   add("--expense", options.expenses,
-      "LIABILITY=AMOUNT: the expense to count for a liability, after what others\n"
+      "COVERAGE=AMOUNT: the expense to count for a coverage, after what others\n"
       "paid; deductible and limits apply; may be repeated");
   command
       .add_option("--pre-existing", options.pre_existing,
@@ -384,7 +384,7 @@ void add_review(CLI::App& group, Context& context) {
       "proposal (--proposal, the first one's JSON answer). Whoever enrolled the person cannot "
       "sign.\n"
       "--preview shows the bill and what the ruling would pay, and why; nothing is signed. Items\n"
-      "count from 1, as it shows them. A doubt about the bill, such as a duplicate, stops the\n"
+      "count from 1, as it shows them. A referral reason, such as a duplicate, stops the\n"
       "command until you accept it.\n\n"
       "Examples:\n"
       "  baolian claim review 41d0… --reason 诊断已人工核对 --preview\n"
@@ -414,27 +414,28 @@ void add_review(CLI::App& group, Context& context) {
 }
 
 void add_ask_paper(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("ask-paper", "Ask the person for a paper");
+  auto* command = group.add_subcommand("ask-paper", "Ask the person for a supporting document");
   command->footer(
       "For a claim in review. The person gets a letter with your words. The claim comes back to\n"
-      "you when the paper is there ('claim supplement'), or when its time is over.\n\n"
+      "you when the document is there ('claim supplement'), or when its time is over.\n\n"
       "Example:\n"
       "  baolian claim ask-paper 41d0… --reason 请提供出院小结");
   auto* options = add_action<ReviewOptions>(
       *command, context, review,
-      "asked; the claim waits for the paper, certified at height {height:d}\n");
+      "asked; the claim waits for the document, certified at height {height:d}\n");
   options->verdict = kAskPaper;
   command->add_option("claim", options->claim, "claim id")->required();
-  command->add_option("--reason", options->reason, "which paper, and what for")->required();
+  command->add_option("--reason", options->reason, "which document, and what for")->required();
   add_accept_option(*command, options->accept);
 }
 
 void add_to_person(CLI::App& group, Context& context) {
   add_command<v1::PassToPerson>(
       group, context,
-      {"to-person", "Take a claim from the program to your staff",
-       "For the insurer's adjusters, while a claim waits for a paper: you learned the answer by\n"
-       "telephone, or the paper will not come. Then decide with 'claim review'. The node opens "
+      {"to-person", "Move a claim from automatic to manual review",
+       "For the insurer's adjusters, while a claim waits for a document: you learned the answer "
+       "by\n"
+       "telephone, or the document will not come. Then decide with 'claim review'. The node opens "
        "the\nbill, which is recorded.\n\n"
        "Example:\n"
        "  baolian claim to-person 41d0…"},
@@ -444,7 +445,7 @@ void add_to_person(CLI::App& group, Context& context) {
 /// nullopt for a case of another kind.
 std::optional<std::string> payout_case_text(const json& one, const std::string& currency) {
   static const std::map<std::string, std::string> causes = {
-      {"overpayment", "the policy year has paid more than it grants"},
+      {"overpayment", "the policy year has paid more than its approved benefits"},
       {"year_differs", "the policy year differs from the terms"},
       {"decided_late", "a later payer decided first, without deducting our share"},
       {"earlier_payer_late", "an earlier payer decided after us; ask it for its share"},
@@ -463,7 +464,7 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
   if (cause == causes.end()) return std::nullopt;
   std::string out = cause->first + ": " + cause->second;
   if (one.contains("paid_fen"))
-    out += (cause->first == "possible_death" ? "; granted " : "; paid ") +
+    out += (cause->first == "possible_death" ? "; approved " : "; paid ") +
            money_at(one, "paid_fen", currency);
   if (one.contains("unpaid_fen"))
     out += " (" + money_at(one, "unpaid_fen", currency) + " of it have not left the bank)";
@@ -506,7 +507,7 @@ std::string case_text(const json& one, const std::string& currency) {
   if (is_signed) return "signed; waits for the hospital";
   if (name == "second_signature") return "waits for a second signature: see 'claim proposals'";
   if (name == "waits_for_colleague") return "you signed; waits for another adjuster";
-  if (name == "paper_arrived") return "the paper has arrived: decide";
+  if (name == "paper_arrived") return "the supporting document has arrived: decide";
   if (name == "review_requested") return "the person asked for a review: two adjusters";
   return "decide";
 }
@@ -524,9 +525,9 @@ void print_cases(const json& answer) {
   if (!answer["cases"].empty()) {
     fmt::print("{}", table.text());
   } else if (is_checked) {
-    fmt::print("no open cases\n");
+    fmt::print("no open tasks\n");
   }
-  if (!is_checked) fmt::print("the node has not checked all payouts yet, so cases may follow\n");
+  if (!is_checked) fmt::print("the node has not checked all payouts yet, so tasks may follow\n");
 }
 
 /// Amounts are asked for only if a case has one: the question is recorded, and needs a quorum.
@@ -545,7 +546,7 @@ Result<json> ask_cases(Context& context, std::size_t limit) {
 void add_cases(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("cases", "Claims that wait for an adjuster, most urgent first");
   list->footer(
-      "A case about money has amounts, so the access to its claim is recorded in your name.\n\n"
+      "A task about money has amounts, so the access to its claim is recorded in your name.\n\n"
       "Example:\n  baolian claim cases --limit 20");
   auto limit = std::make_shared<std::size_t>(0);
   list->add_option("--limit", *limit, "only the most urgent so many claims")
@@ -554,7 +555,7 @@ void add_cases(CLI::App& group, Context& context) {
 }
 
 void print_closed_case(const json& answer) {
-  print_filled(answer, "case of {claim} closed\n");
+  print_filled(answer, "task of {claim} closed\n");
   if (!answer.contains("same_person") && !answer.contains("closed")) {
     fmt::print(
         "kept money stays paid: later bills set it off only under a yearly deductible or a "
@@ -571,16 +572,16 @@ void add_close_case(CLI::App& group, Context& context) {
   add_command<v1::CloseCase>(
       group, context,
       {"close-case",
-       "End a case that no decision ends, with a note",
+       "End a task that no decision ends, with a note",
        "'overpayment' ends by itself at 0. Close it if you will not ask the person for the money.\n"
        "Later bills of the policy year still set it off.\n"
        "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
-       "The next two cases are of protocol version 3. On version 4, run 'policy recompute'.\n\n"
+       "The next two tasks are of protocol version 3. On version 4, run 'policy recompute'.\n\n"
        "A payout that differs from the terms: settle the difference outside the network, then\n"
-       "close the case. No money moves. The difference of 'year_differs' then counts as settled,\n"
-       "and the case opens again if a later bill sets it off too. Tell later payers before you\n"
+       "close the task. No money moves. The difference of 'year_differs' then counts as settled,\n"
+       "and the task opens again if a later bill sets it off too. Tell later payers before you\n"
        "collect an excess: they have deducted it.\n\n"
-       "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
+       "Kept money: close the task if you will not ask the person for it. It stays paid. Later "
        "bills\n"
        "of the policy year pay less only under a yearly deductible or a benefit per year, not "
        "under\n"
@@ -588,7 +589,7 @@ void add_close_case(CLI::App& group, Context& context) {
        "If the bank order is held, use 'claim lower-payment'.\n\n"
        "A correction of a bill that was decided before protocol version 3: what was paid stays "
        "paid.\n"
-       "Speak with the hospital, then close the case.\n"
+       "Speak with the hospital, then close the task.\n"
        "The letters of the claim are held back until you give --same-person.\n\n"
        "Example:\n  baolian claim close-case 41d0… --case overpayment --reason 经批准不再追回",
        {{"claim", "--reason", "--same-person", "--pay-in-full", "--case"}}},
@@ -598,8 +599,8 @@ void add_close_case(CLI::App& group, Context& context) {
 void print_manual_reviews(const json& answer) {
   if (answer["policies"].is_number()) {
     fmt::print("{} policies {}\n", number_at(answer, "policies"),
-               answer.value("manual_review", false) ? "are decided by persons from now on"
-                                                    : "are decided by the program again");
+               answer.value("manual_review", false) ? "are decided manually from now on"
+                                                    : "are decided automatically again");
     return;
   }
   print_table(answer, "policies", {"policy", {"since", "since_ms:time"}, "reason"},
@@ -617,8 +618,8 @@ void add_review_commands(CLI::App& claim_group, Context& context) {
 }
 
 void add_manual_review_command(CLI::App& policy_group, Context& context) {
-  auto* command = policy_group.add_subcommand(
-      "manual-review", "Policies whose claims adjusters decide, not the program");
+  auto* command =
+      policy_group.add_subcommand("manual-review", "Policies whose claims are decided manually");
   command->footer(
       "For policies that were made by mistake, or in dispute. Without a policy it lists them.\n\n"
       "Examples:\n"
@@ -633,7 +634,7 @@ void add_manual_review_command(CLI::App& policy_group, Context& context) {
   auto options = std::make_shared<Options>();
   auto* policies = command->add_option("policies", options->policies, "policy ids");
   command->add_option("--reason", options->reason, "why an adjuster decides")->needs(policies);
-  command->add_flag("--end", options->ends, "the program decides again")->needs(policies);
+  command->add_flag("--end", options->ends, "decide automatically again")->needs(policies);
   command->callback([options, &context] {
     if (options->policies.empty()) {
       return show(context, context.get("/v1/manual-reviews"), print_manual_reviews);

@@ -68,7 +68,7 @@ Result<json> ask_cover(Context& context, const SettleOptions& options) {
 void print_cover(const json& answer) {
   if (answer["policies"].empty()) return fmt::print("no policy covers this day\n");
   const std::map<std::string, std::string> words = {
-      {"person_decides", "a person decides: the patient pays, and gets the payout by bank"},
+      {"person_decides", "manual review: the patient pays, and gets the payout by bank"},
       {"consent_for_one_stay", "consent for one stay only; check it with --stay NUMBER"},
       {"insurer_offline", "the insurer's node is not connected now"},
       {"premium_pending",
@@ -190,7 +190,7 @@ void print_bill_warnings(const json& answer) {
 }
 
 void print_previewed_split(const json& answer) {
-  for (const json& fault : answer["faults"]) print_filled(fault, "FAULT: {text}\n");
+  for (const json& fault : answer["faults"]) print_filled(fault, "VALIDATION ERROR: {text}\n");
   print_bill_warnings(answer);
   for (const json& note : answer.value("notes", json::array()))
     print_filled(note, "NOTE: {text}\n");
@@ -248,7 +248,8 @@ void print_split(const json& answer) {
         "show' before you take or pay out money\n");
   if (answer.value("unchanged", false))
     fmt::print(
-        "nothing new was recorded: the stay had this receipt already. Do not take or pay out the "
+        "nothing new was recorded: the stay had this amount collected already. Do not take or pay "
+        "out the "
         "money again\n");
   print_bill_warnings(answer);
   fmt::print("{}", split_text(answer));
@@ -276,8 +277,9 @@ Result<json> read_split(Context& context, const std::string& stay, StayUse use) 
   TRY(const std::string id, named_stay(context, stay, use));
   TRY(json out, context.call<v1::ShowStay>(id, {}));
   if (out.contains("payers")) return out;
-  return fail(Errc::not_authorized,
-              "a split needs the role data_officer; 'baolian stay payers' shows the claims");
+  return fail(
+      Errc::not_authorized,
+      "a settlement breakdown needs the role data_officer; 'baolian stay payers' shows the claims");
 }
 
 Result<json> ask_splits(Context& context, const SettleOptions& options) {
@@ -294,9 +296,8 @@ void print_splits(const json& answer) {
     fmt::print(
         "NOT COMPLETE: unreadable files may correct further stays; see 'baolian stay rejected'\n");
   }
-  if (answer["stays"].empty())
-    return fmt::print("{}", has_unread ? "" : "no stay has an open point\n");
-  input::Table table({{"stay"}, {"id"}, {"name"}, {"open"}});
+  if (answer["stays"].empty()) return fmt::print("{}", has_unread ? "" : "no stay has a task\n");
+  input::Table table({{"stay"}, {"id"}, {"name"}, {"tasks"}});
   for (const json& split : answer["stays"]) {
     table.add_row({text_at(split, "number"), text_at(split, "id"), text_at(split, "patient_name"),
                    open_points(split) + (split.value("erased", false) ? " (bill erased)" : "")});
@@ -489,12 +490,13 @@ void add_draft_commands(CLI::App& group, Context& context) {
 }
 
 void add_report_options(CLI::App& command, SettleOptions& options) {
-  command.add_option("--refund", options.refund,
-                     "what goes back to patient and insurers together; default: by the receipt.\n"
-                     "0.00 if only the report was wrong and the hospital never took the money.\n"
-                     "Not for a stay that insurers settled at the counter: use 'leave --paid'");
+  command.add_option(
+      "--refund", options.refund,
+      "what goes back to patient and insurers together; default: by the amount\ncollected. 0.00 "
+      "if only the report was wrong and the hospital never took the money.\n"
+      "Not for a stay that insurers settled at the counter: use 'leave --paid'");
   command.add_flag("--confirm-refund", options.confirm_refund,
-                   "confirm a refund that lowers the recorded receipt");
+                   "confirm a refund that lowers the amount collected");
   command.add_option("--wait-ms", options.wait_ms, "how long to wait for the insurers")
       ->capture_default_str()
       ->check(CLI::Range(0, 30'000));
@@ -526,7 +528,8 @@ void add_commands_that_report(CLI::App& group, Context& context) {
   settle->footer(
       "Insurers that decide while the patient is at the counter pay the hospital. Take the rest "
       "from\n"
-      "the patient, then run 'counter leave'. A bill with faults is not reported (exit code 3).\n"
+      "the patient, then run 'counter leave'. A bill with validation errors is not reported\n(exit "
+      "code 3).\n"
       "A correction has all invoices of the stay, and shows what it replaces: by the old invoice,\n"
       "a later meta.lastUpdated, or --bill-version.\n"
       "The newest file again changes nothing.\n\n"
@@ -556,18 +559,19 @@ void add_commands_that_report(CLI::App& group, Context& context) {
 }
 
 void add_commands_about_stays(CLI::App& group, Context& context) {
-  auto* list = group.add_subcommand("show", "Stays with open points, or the split of one stay");
+  auto* list =
+      group.add_subcommand("show", "Stays with tasks, or the settlement breakdown of one stay");
   list->footer(
-      "Open points: patients at the counter, insurers that have not decided, missing receipts,\n"
+      "Tasks: patients at the counter, insurers that have not decided, unrecorded payments,\n"
       "and money between hospital and patient. The access is recorded.\n\n"
       "Examples:\n  baolian counter show\n  baolian counter show ZY-2026-0311");
   auto* options = add_action<SettleOptions>(*list, context, ask_splits, print_splits);
   list->add_option("stay", options->stay, "its number or id");
 
-  auto* leave = group.add_subcommand("leave", "Let the patient go, and record what was paid");
+  auto* leave = group.add_subcommand("leave", "Record the payment, and check the patient out");
   leave->footer(
       "Insurers that decide later pay the patient by bank. An insurer may have decided since your\n"
-      "last look: with --paid the answer says what to pay back. After a correction, run the "
+      "last query: with --paid the answer says what to pay back. After a correction, run the "
       "command\n"
       "again when the refund is paid. A new --paid corrects a wrong one; a total that is not due\n"
       "stops until you accept it.\n\nExamples:\n"
@@ -579,7 +583,7 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
           "--paid", options->paid,
           "what the patient has paid in all, less refunds; default: what 'counter settle'\n"
           "answered, if that is still due.\n"
-          "Needed at the counter while the split says that the share can rise.\n"
+          "Needed at the counter while the breakdown says that the share can rise.\n"
           "Always needed for a stay that another region settles.\n"
           "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
       ->check(
@@ -587,17 +591,18 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
   leave->add_option("--wrong-person-paid", options->wrong_person_paid,
                     "the part of --paid that a wrongly named person has paid in all,\nless all "
                     "that this person has collected; it can be negative");
-  leave->add_option("--receipt-tag", options->receipt_tag,
-                    "do nothing if the receipt has changed since a refusal or 'counter show "
-                    "--json' gave this tag");
+  leave->add_option(
+      "--receipt-tag", options->receipt_tag,
+      "do nothing if the amount collected has changed since a refusal or 'counter show "
+      "--json' gave this tag");
   leave->add_flag("--above-bill", options->above_bill,
                   "confirm an amount above the bill, such as a deposit");
   leave->add_flag("--confirm-refund", options->confirm_refund,
                   "confirm a refund above what is due, for a stay that another region settles");
   add_accept_option(*leave, options->accept);
 
-  auto* print =
-      group.add_subcommand("print", "The split and the insurers' letters, for the patient");
+  auto* print = group.add_subcommand(
+      "print", "The settlement breakdown and the insurers' letters, for the patient");
   print->footer(
       "Check the person's identity first. Each letter is recorded as with 'letter deliver'. If "
       "one\n"

@@ -41,8 +41,8 @@ class SplitScreen {
     const std::int64_t funds = signed_at(split_, "public");
     std::string out = heading() + "\n" + name_line() + person_and_days();
     out += is_total_known()
-               ? say({"费用总额 {}    医保基金支付 {}    医保结算后余额 {}\n",
-                      "bill {}    public funds {}    open {}\n"},
+               ? say({"费用总额 {}    医保基金支付 {}    个人负担金额 {}\n",
+                      "bill {}    public funds {}    patient's share before insurance {}\n"},
                      {amount(total), amount(funds), amount(total - funds)})
                : say({"费用总额及医保基金支付金额不详\n", "bill and public funds: not known\n"});
     input::Table table({{""}, {""}, {"", input::Align::right}, {""}});
@@ -71,7 +71,7 @@ class SplitScreen {
                "'baolian stay rejected'\n"});
     } else if (split_.value("may_be_older", false)) {
       out += say({"尚未核实本账单是否完整、是否为最新版本。请与收费系统核对。\n",
-                  "to check: this bill may be old or incomplete; see 'baolian stay rejected'\n"});
+                  "warning: this bill may be old or incomplete; see 'baolian stay rejected'\n"});
     }
     if (split_.value("equal_ranks", false)) {
       out +=
@@ -89,7 +89,7 @@ class SplitScreen {
     if (split_.value("receipt_missing", false)) {
       return out +
              say({"窗口尚未登记患者的实付金额，登记后方可退款\n",
-                  "the receipt is missing: nothing is paid back until it is recorded\n"}) +
+                  "the amount collected is missing: nothing is paid back until it is recorded\n"}) +
              total_at_counter();
     }
     if (split_.value("refund_unconfirmed", false)) {
@@ -119,7 +119,7 @@ class SplitScreen {
     if (is_unconfirmed) all.emplace_back("refund not confirmed");
     const std::int64_t due = is_unconfirmed ? 0 : signed_at(split_, "due_now_fen");
     const bool lacks_receipt = split_.value("receipt_missing", false);
-    if (lacks_receipt) all.emplace_back("receipt missing");
+    if (lacks_receipt) all.emplace_back("payment not recorded");
     if (split_.value("two_persons", false)) {
       all.emplace_back("settle with two persons");
     } else if (due > 0) {
@@ -246,8 +246,8 @@ class SplitScreen {
         {"agreed", {"已核定", "agreed"}},
         {"no_answer", {"尚未答复", "no answer yet"}},
         {"waits_for_earlier", {"等待在先赔付方", "waits for an earlier payer"}},
-        {"needs_paper", {"需要补充材料", "asks for papers"}},
-        {"person_decides", {"由人工审核", "a person decides"}},
+        {"needs_paper", {"需要补充材料", "asks for supporting documents"}},
+        {"person_decides", {"由人工审核", "manual review"}},
         {"consent_missing", {"尚未授权", "consent missing"}}};
     const std::string name = text_at(payer, "state");
     const std::string out = kStates.contains(name) ? say(kStates.at(name)) : name;
@@ -289,7 +289,7 @@ class SplitScreen {
     const std::int64_t kept = signed_at(payer, "kept_fen");
     const std::int64_t granted = signed_at(payer, "granted_fen");
     const std::int64_t set_off = signed_at(payer, "set_off_fen");
-    add(has_grant && granted != pays, granted, {"应赔 {}", "{} granted"});
+    add(has_grant && granted != pays, granted, {"应赔 {}", "{} approved"});
     add(set_off > 0, set_off, {"已抵扣此前多付的 {}", "{} set off against an overpayment"});
     const std::int64_t deductible = std::min(kept, untransferred);
     add(deductible > 0, deductible,
@@ -335,8 +335,9 @@ class SplitScreen {
     std::int64_t rest = signed_at(split_, "public") - signed_at(split_, "total");
     for (const json& payer : split_["payers"]) rest += signed_at(payer, "pays_fen");
     if (split_.contains("stay") || rest <= 0) return "";
-    return say({"赔款超过医保结算后余额，医院应支付给患者 {}\n",
-                "the payouts exceed the open amount: the hospital pays the patient {}\n"},
+    return say({"赔款超过个人负担金额，医院应支付给患者 {}\n",
+                "the payouts exceed the patient's share before insurance: the hospital pays the "
+                "patient {}\n"},
                {amount(rest)});
   }
 
@@ -443,8 +444,9 @@ class SplitScreen {
                  {paid, amount(due)});
     }
     if (split_.value("at_counter", false)) {
-      return say({"赔款超过医保结算后余额，现应支付给患者 {}\n",
-                  "the payouts exceed the open amount: the hospital now pays the patient {}\n"},
+      return say({"赔款超过个人负担金额，现应支付给患者 {}\n",
+                  "the payouts exceed the patient's share before insurance: the hospital now pays "
+                  "the patient {}\n"},
                  {amount(-due)});
     }
     return say({"患者已付 {}，现应退还 {}\n", "paid {}; the hospital now pays back {}\n"},

@@ -106,7 +106,7 @@ void print_genesis(const json& shown) {
   }
   fmt::print("{}", table.text());
   if (!shown["evaluators"].empty()) {
-    fmt::print("evaluators of pseudonyms: {}\n", input::printable(listed(shown["evaluators"])));
+    fmt::print("pseudonym key holders: {}\n", input::printable(listed(shown["evaluators"])));
   }
   for (const auto& [name, value] : shown["parameters"].items()) {
     fmt::print("parameter {} = {}\n", name, value.dump());
@@ -133,9 +133,10 @@ Result<json> build(const BuildOptions& options) {
 }
 
 void add_build_command(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("build", "Make the genesis from the cards of all");
+  auto* command =
+      group.add_subcommand("build", "Make the genesis from the public key files of all");
   command->footer(
-      "One institution builds it and publishes its fingerprint. The same cards and options, in "
+      "One institution builds it and publishes its fingerprint. The same files and options, in "
       "any\n"
       "order, give the same file.\n\n"
       "Agree on the options first. No vote changes consensus, currency or time zone.\n\n"
@@ -144,7 +145,8 @@ void add_build_command(CLI::App& group, Context& context) {
       "  baolian genesis build cards/*.card.json --name 'Health claims' --currency USD \\\n"
       "    --voters hospital-a hospital-b insurer-a insurer-b");
   auto options = std::make_shared<BuildOptions>();
-  command->add_option("card", options->cards, "cards of all institutions, or their folder")
+  command
+      ->add_option("card", options->cards, "public key files of all institutions, or their folder")
       ->required();
   command->add_option("--output", options->output, "file to write; default: genesis.json");
   command->add_option("--name", options->terms.chain_name, "name of the chain; default: baolian");
@@ -152,7 +154,7 @@ void add_build_command(CLI::App& group, Context& context) {
   command->add_option("--utc-offset", options->terms.utc_offset_minutes, kUtcOffsetHelp);
   command->add_option("--consensus", options->consensus, "pbft (default) or raft");
   command->add_option("--voters", options->terms.voters,
-                      "short names of the institutions that vote; default: as the cards say");
+                      "short names of the institutions that vote; default: as their files say");
   command->add_option("--evaluators", options->terms.evaluators, kEvaluatorsHelp)->delimiter(',');
   command->add_option("--parameter", options->parameters,
                       "name=value: a duration or limit of the contracts, other than the default");
@@ -204,7 +206,7 @@ void add_adopt_command(CLI::App& group, Context& context) {
       group.add_subcommand("adopt", "Put the genesis into the directory that `keys new` made");
   command->footer(
       "Copies the genesis and completes the profiles of the institution's persons. The node can\n"
-      "then start. Refuses a genesis that lacks or changes the card of this institution.\n\n"
+      "then start. Refuses a genesis that lacks or changes this institution's public key file.\n\n"
       "Example:\n  baolian genesis adopt genesis.json hospital-a");
   const auto file = add_required(*command, "file", "genesis file");
   const auto directory = add_required(*command, "directory", "directory of the institution");
@@ -221,7 +223,7 @@ void add_adopt_command(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_genesis_commands(CLI::App& app, Context& context) {
-  auto* group = add_group(app, "genesis", "The beginning of a network, from its cards");
+  auto* group = add_group(app, "genesis", "The beginning of a network, from its public key files");
   add_build_command(*group, context);
   add_genesis_show_command(*group, context);
   add_adopt_command(*group, context);

@@ -117,7 +117,7 @@ void print_nodes(const json& answer) {
   for (const json& one : answer.value("evaluators", json::array())) {
     names.push_back(text_at(one, "name"));
   }
-  if (!names.empty()) fmt::print("evaluators of pseudonyms: {}\n", listed(names, ""));
+  if (!names.empty()) fmt::print("pseudonym key holders: {}\n", listed(names, ""));
 }
 
 /// "30 d", "10 min": the largest unit without a remainder.
@@ -253,7 +253,8 @@ void add_governance_commands(CLI::App& app, Context& context) {
   const auto id = add_required(*show_one, "proposal", "its id or the first digits of it");
   on_run(*show_one, context, [&context, id] { return show_proposal(context, *id); });
   add_command<v1::ShowGovernance>(
-      *group, context, {"nodes", "Nodes, institutions and evaluators of the network"}, print_nodes);
+      *group, context, {"nodes", "Nodes, institutions and pseudonym key holders of the network"},
+      print_nodes);
   auto* parameters = group->add_subcommand(
       "parameters", "Present durations and limits, which 'gov propose --parameter' changes");
   parameters->callback([&context] {

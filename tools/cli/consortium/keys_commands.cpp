@@ -91,11 +91,11 @@ Result<json> new_keys(const KeysNewOptions& options) {
 }
 
 void print_new_keys(const json& made) {
-  print_filled(
-      made,
-      "keys of     {name}, region {region}\nmesh        {mesh}\nAPI         {api}\n"
-      "card        {card}\nfingerprint {fingerprint}\n\n"
-      "Send the card to the other institutions. Everything else in this directory is secret.\n");
+  print_filled(made,
+               "keys of     {name}, region {region}\nmesh        {mesh}\nAPI         {api}\n"
+               "public keys {card}\nfingerprint {fingerprint}\n\n"
+               "Send the public key file to the other institutions. All else in this directory is "
+               "secret.\n");
 }
 
 void add_new_options(CLI::App& command, KeysNewOptions& options) {
@@ -148,7 +148,7 @@ void add_new_options(CLI::App& command, KeysNewOptions& options) {
 
 void add_new_command(CLI::App& group, Context& context) {
   auto* command =
-      group.add_subcommand("new", "Create the keys of this institution, and its public card");
+      group.add_subcommand("new", "Create the keys of this institution, and its public key file");
   command->footer(
       "Run it on a machine of the institution. It makes the keys of the node and of three\n"
       "administrators: security, system and compliance. Each types a passphrase that is not\n"
@@ -206,7 +206,7 @@ std::string entry_words(const std::string& name) {
       {"https", "private key of the API's certificate"},
       {"https-certificate", "certificate of the API"},
       {"member/gateway", "signs the institution's operations"},
-      {"member/agent", "signs what the node's programs do"},
+      {"member/agent", "signs what the node does automatically"},
       {"member/attestor", "attests what persons agreed to"},
       {"member/vault", "receives records"},
       {"encryption/vault", "opens what others seal to the institution"},
@@ -292,7 +292,7 @@ Result<json> show_cards(const std::string& path, const std::string& own) {
   TRY(const node::InstitutionCard card, load_card(own));
   if (std::ranges::count(cards, node::card_hash(card), node::card_hash) == 0) {
     return fail(Errc::bad_argument,
-                path + " lacks your card of " + card.institution.name +
+                path + " lacks your public key file of " + card.institution.name +
                     ", or has another one in its place. Tell the publisher before the vote");
   }
   out["own"] = card.institution.name;
@@ -306,24 +306,27 @@ void print_cards(const json& shown) {
       table.add_row({text_at(card, "name"), text_at(card, "kinds"), text_at(one, "address")});
     }
   }
-  fmt::print("{}\ncards       {}\nfingerprint {}\n", table.text(), shown["cards"].size(),
+  fmt::print("{}\nfiles       {}\nfingerprint {}\n", table.text(), shown["cards"].size(),
              text_at(shown, "fingerprint"));
-  if (!shown["own"].is_null()) print_filled(shown, "the card of {own} is among them, unchanged\n");
+  if (!shown["own"].is_null())
+    print_filled(shown, "the public key file of {own} is among them, unchanged\n");
 }
 
 void add_show_command(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("show", "Describe a card or a keystore in words");
+  auto* command = group.add_subcommand("show", "Describe a public key file or a keystore in words");
   command->footer(
-      "A card is checked first. Its fingerprint is for comparison by telephone: it proves that\n"
-      "both have the same card. A folder of cards has the fingerprint that voters see.\n\n"
+      "A public key file is checked first. Compare its fingerprint by telephone: it proves that\n"
+      "both have the same file. A folder of such files has the fingerprint that voters see.\n\n"
       "Examples:\n"
       "  baolian keys show hospital-a.card.json\n"
       "  baolian keys show cards --own /etc/baolian/hospital-a.card.json\n"
       "  baolian keys show nodes/hospital-a/node.keystore");
-  const auto file = add_required(*command, "file", "card, folder of cards, or keystore");
+  const auto file =
+      add_required(*command, "file", "public key file, folder of such files, or keystore");
   const auto passphrase =
       add_optional(*command, "--passphrase-file", "of a keystore; default: beside it");
-  const auto own = add_optional(*command, "--own", "your card: fails unless the folder has it");
+  const auto own =
+      add_optional(*command, "--own", "your public key file: fails unless the folder has it");
   command->callback([file, passphrase, own, &context] {
     if (std::error_code error; !own->empty() || std::filesystem::is_directory(*file, error)) {
       return show(context, show_cards(*file, *own), print_cards);
@@ -388,8 +391,9 @@ struct OwnNode {
     for (const auto& card : joined) {
       if (card.institution.id == id) return card.institution;
     }
-    return fail(Errc::bad_argument, "institution " + id.hex().substr(0, 12) +
-                                        " is not in the genesis; name its card with --joined");
+    return fail(Errc::bad_argument,
+                "institution " + id.hex().substr(0, 12) +
+                    " is not in the genesis; name its public key file with --joined");
   }
 };
 
@@ -417,7 +421,7 @@ Result<OwnNode> open_own_node(const KeysPassOptions& options) {
   TRY(out.genesis, node::load_genesis(out.config.genesis_file));
   if (out.genesis.subject_id_scheme != 0) {
     return fail(Errc::bad_argument,
-                "this network has no pseudonym keys in keystores: its nodes ask the evaluators");
+                "this network has no pseudonym keys in keystores: its nodes ask the key holders");
   }
   TRY(out.passphrase, passphrase_file.empty() ? read_node_passphrase(out.config)
                                               : read_passphrase_file(passphrase_file));
@@ -433,7 +437,7 @@ Result<ledger::Institution> receiver_of(const node::InstitutionCard& card, const
   constexpr auto kTryEvery = std::chrono::milliseconds(500);
   if (!fingerprint.empty() && fingerprint != node::spoken_fingerprint(node::card_hash(card))) {
     return fail(Errc::bad_argument,
-                "the card of " + card.institution.name + " has another fingerprint");
+                "the public key file of " + card.institution.name + " has another fingerprint");
   }
   for (int i = 0; i < kTries; ++i) {
     if (i > 0) std::this_thread::sleep_for(kTryEvery);
@@ -443,10 +447,11 @@ Result<ledger::Institution> receiver_of(const node::InstitutionCard& card, const
     }
     if (!node::running_process(own.config)) break;
   }
-  return fail(Errc::bad_argument,
-              card.institution.name +
-                  " is not in the chain on this machine. The institutions must vote on its card "
-                  "first (baolian gov propose --add)");
+  return fail(
+      Errc::bad_argument,
+      card.institution.name +
+          " is not in the chain on this machine. The institutions must vote on its public key file "
+          "first (baolian gov propose --add)");
 }
 
 Result<json> pass_on(const KeysPassOptions& options) {
@@ -472,9 +477,10 @@ void add_own_node_options(CLI::App& command, KeysPassOptions& options) {
   command.add_option("--config", options.config, "node.toml of the own node; default: ./node.toml");
   command.add_option("--passphrase-file", options.passphrase_file,
                      "of the node's keystore; default: as configured, else beside it");
-  command.add_option("--joined", options.joined,
-                     "cards of other institutions that joined after the genesis: of the insurer "
-                     "whose key it is, and of the sender");
+  command.add_option(
+      "--joined", options.joined,
+      "public key files of other institutions that joined after the genesis: of the insurer "
+      "whose key it is, and of the sender");
 }
 
 void add_pass_command(CLI::App& group, Context& context) {
@@ -489,11 +495,11 @@ void add_pass_command(CLI::App& group, Context& context) {
       "  baolian keys pass own --to hospital-b.card.json --config nodes/insurer-a/node.toml");
   auto options = std::make_shared<KeysPassOptions>();
   command->add_option("key", options->names, "names of keys, or all")->required();
-  command->add_option("--to", options->card, "card of the receiver")->required();
+  command->add_option("--to", options->card, "public key file of the receiver")->required();
   add_own_node_options(*command, *options);
   command->add_option("--output", options->output, "file to write");
   command->add_option("--fingerprint", options->fingerprint,
-                      "of the card, to check that it is the right file");
+                      "of the public key file, to check that it is the right one");
   command->callback([options, &context] {
     show(context, pass_on(*options), [](const json& passed) {
       fmt::print("{} for {}: {}\n", text_at(passed, "file"), text_at(passed, "to"),
@@ -565,7 +571,8 @@ Result<json> forget_old(const KeysPassOptions& options) {
   }
   TRY(const auto first, node::stored_first_key_day(own.config.data_directory, own.genesis));
   if (!first)
-    return fail(Errc::bad_argument, "the old keys are in use: the chain has no keys of evaluators");
+    return fail(Errc::bad_argument,
+                "the old keys are in use: the chain has no keys of pseudonym key holders");
   if (contracts::civil_day(now_ms(), own.genesis.utc_offset_minutes) < *first + kNeededDays) {
     return fail(Errc::bad_argument,
                 "policies under the old keys can still get claims; run this command from " +
@@ -594,9 +601,9 @@ Result<json> forget_old(const KeysPassOptions& options) {
 
 void add_forget_command(CLI::App& group, Context& context) {
   auto* command =
-      group.add_subcommand("forget-old", "Remove the pseudonym keys from before the evaluators");
+      group.add_subcommand("forget-old", "Remove the pseudonym keys from before the key holders");
   command->footer(
-      "Possible three years after the evaluators' first keys began. Afterwards only the bureau "
+      "Possible three years after the key holders' first keys began. Afterwards only the bureau "
       "and\n"
       "the regulator find a person's visits of the time before.\n\n"
       "Example:\n  baolian keys forget-old --config nodes/hospital-a/node.toml");
@@ -610,7 +617,7 @@ void add_forget_command(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_keys_commands(CLI::App& app, Context& context) {
-  auto* group = add_group(app, "keys", "Keys of this institution, and its public card");
+  auto* group = add_group(app, "keys", "Keys of this institution, and its public key file");
   add_new_command(*group, context);
   add_show_command(*group, context);
   add_passphrase_command(*group, context);

@@ -51,14 +51,14 @@ Result<MemberId> find_member(const json& answer, const std::string& text) {
     const bool is_meant = id.starts_with(text) || exact_text_at(row, "name") == text;
     if (text.empty() || !is_meant) continue;
     if (!found.empty()) {
-      return fail(Errc::bad_argument, "more than one member has the name or first digits " + text +
+      return fail(Errc::bad_argument, "more than one user has the name or first digits " + text +
                                           ": " + found + ", " + id);
     }
     found = id;
   }
   if (found.empty()) {
     return fail(Errc::not_found,
-                "no member has the name or first digits '" + text + "'; see baolian member list");
+                "no user has the name or first digits '" + text + "'; see baolian member list");
   }
   return MemberId::from_hex_text(found);
 }
@@ -101,22 +101,24 @@ Result<json> new_member(const Context& context, const NewMemberOptions& options)
 
 void add_new(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand(
-      "new", "Make the keys and the profile of a person or program, and a request to enrol them");
+      "new",
+      "Make the keys and the profile of a user or service account, and a request to enrol them");
   auto* options = add_action<NewMemberOptions>(
       *command, context, new_member,
       "{profile}: keys and profile\n"
       "{request}: give it to the security administrator, who runs 'baolian member enrol'\n");
   command->add_option("files", options->member.files, "path without ending")->required();
-  command->add_option("--role", options->roles, "what the member may do")->required();
+  command->add_option("--role", options->roles, "what the user may do")->required();
   command->add_option("--program", options->member.software,
-                      "name and version, if it is a program and not a person");
-  command->add_option("--responsible", options->responsible, "the person in charge of a program");
-  command->add_option("--days", options->days, "how long the membership lasts; without it: no end");
+                      "name and version, if it is a service account");
+  command->add_option("--responsible", options->responsible,
+                      "the person in charge of a service account");
+  command->add_option("--days", options->days, "how long the user is valid; without it: no end");
   command->add_option("--passphrase-file", options->member.passphrase_file,
-                      "for scripts: the member's own file with the passphrase");
+                      "for scripts: the user's own file with the passphrase");
   command->footer(
       "A person runs it on their own computer, and types a passphrase that is not stored.\n"
-      "Programs, and persons of a trial network, get a passphrase in a file.\n"
+      "Service accounts, and users of a trial network, get a passphrase in a file.\n"
       "--profile is any profile of the same institution; only its addresses are used.\n"
       "Examples:\n"
       "  baolian --profile doctor-1.json member new doctor-2 --role clinician\n"
@@ -137,13 +139,13 @@ Result<json> enrol_member(const Context& context, const std::string& file,
 }
 
 void add_enrol(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("enrol", "Add a member, as security administrator");
+  auto* command = group.add_subcommand("enrol", "Add a user, as security administrator");
   const auto file = add_required(*command, "request", "by 'baolian member new'");
   const auto name = add_optional(
       *command, "--name", "for 'member list' on this computer; default: the name of the file");
   command->callback([&context, file, name] {
     show(context, enrol_member(context, *file, *name), [](const json& done) {
-      fmt::print("member {} is enrolled in block {} as {}\n", short_id(done["member"]),
+      fmt::print("user {} is enrolled in block {} as {}\n", short_id(done["member"]),
                  number_at(done, "height"), listed(done["roles"]));
     });
   });
@@ -161,7 +163,7 @@ Result<void> check_suspension(const Context& context, const json& answer, const 
 
 void add_name(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand(
-      "name", "Give a member a name that your node keeps, as security administrator");
+      "name", "Give a user a name that your node keeps, as security administrator");
   command->footer(
       "The console shows it; the chain does not get it.\n\nExample:\n  baolian member name "
       "3f2a91c4 'Claims desk 2'");
@@ -171,7 +173,7 @@ void add_name(CLI::App& group, Context& context) {
     TRY(const auto members, read_members(context));
     TRY(const auto member, find_member(members, *id));
     show(context, context.post("/v1/members/" + member.hex() + "/name", {{"name", *name}}),
-         "the member is called {name}\n");
+         "the user is called {name}\n");
     return ok();
   });
 }
@@ -182,7 +184,7 @@ void add_suspend(CLI::App& group, Context& context) {
       "End a membership at once, as security administrator: of a person who leaves, or "
       "whose keys were lost or stolen");
   command->footer(
-      "Phones and keys of persons that this member registered stop too, until a data officer runs\n"
+      "Phones and keys of persons that this user registered stop too, until a data officer runs\n"
       "'baolian consent take-over-keys'.\n\nExample:\n  baolian member suspend 3f2a91c4");
   const auto id = add_required(*command, "member", "its name or the first digits of its id");
   const auto is_confirmed =
@@ -226,7 +228,7 @@ Result<json> use_new_keys(const Context& context) {
 void add_new_keys(CLI::App& group, Context& context) {
   auto file = std::make_shared<std::string>();
   auto finish = std::make_shared<bool>(false);
-  auto* command = group.add_subcommand("new-keys", "Make new keys for the profile's own member");
+  auto* command = group.add_subcommand("new-keys", "Make new keys for the profile's own user");
   auto* output = command->add_option("--request", *file, "where to write the request");
   command->add_flag("--finish", *finish, "after 'member rotate-key': use the new keys")
       ->excludes(output);
@@ -244,7 +246,7 @@ void add_new_keys(CLI::App& group, Context& context) {
 
 void add_rotate(CLI::App& group, Context& context) {
   auto* command =
-      group.add_subcommand("rotate-key", "Replace the keys of a member, as security administrator");
+      group.add_subcommand("rotate-key", "Replace the keys of a user, as security administrator");
   const auto file = add_required(*command, "request", "by 'baolian member new-keys'");
   const auto stolen = add_switch(
       *command, "--stolen", "the old key ends at once; otherwise it is valid for ten minutes more");
@@ -263,8 +265,8 @@ void add_rotate(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_member_commands(CLI::App& app, Context& context) {
-  auto* group = add_group(app, "member", "Persons and programs of your institution");
-  auto* list = group->add_subcommand("list", "Members with roles and validity");
+  auto* group = add_group(app, "member", "Users and service accounts of your institution");
+  auto* list = group->add_subcommand("list", "Users with roles and validity");
   list->callback([&context] { show(context, read_members(context), print_own_members); });
   add_new(*group, context);
   add_enrol(*group, context);

@@ -15,7 +15,7 @@ struct MemberRequest {
   ledger::Member member;
 
   FIELDS(MemberRequest){
-      FIELD(institution, "of the member"),
+      FIELD(institution, "of the user"),
       FIELD(member, "public keys, roles, validity"),
   };
 };

@@ -123,7 +123,7 @@ void print_network(const nlohmann::json& files) {
   for (const auto& node : files["nodes"]) {
     if (node.contains("console")) print_filled(node, "console of {slug}: {console}\n");
   }
-  fmt::print("evaluators of pseudonyms: {}\n", listed(files["evaluators"]));
+  fmt::print("pseudonym key holders: {}\n", listed(files["evaluators"]));
   for (const auto& text : files["warnings"]) fmt::print("warning: {}\n", text.get<std::string>());
 }
 

@@ -115,7 +115,7 @@ Result<std::vector<contracts::MembershipRotateKey>> missing_rotations(const cryp
     auto id = ids.find(key_of(entry.secret).hex());
     if (id == ids.end()) id = ids.find(entry.name);
     if (id == ids.end()) {
-      return fail(Errc::not_found, "no member of this institution has the key '" + entry.name +
+      return fail(Errc::not_found, "no user of this institution has the key '" + entry.name +
                                        "': is this the keystore of another institution?");
     }
     out.push_back({{}, id->second, key_of(*seed), encryption_key, false});
@@ -306,10 +306,11 @@ Result<json> renew_node(const Context& context, const RenewalOptions& options) {
     return json{{"step", "syncing"}, {"node", own.hex()}};
   }
   if (node.next && node_key(*node.next) == own) {
-    return fail(Errc::already_exists,
-                node.next_file() +
-                    " has new keys of the node's programs: finish that first with 'baolian member "
-                    "renew-programs'");
+    return fail(
+        Errc::already_exists,
+        node.next_file() +
+            " has new keys of the node's service accounts: finish that first with 'baolian member "
+            "renew-programs'");
   }
   // The others end the connections of a replaced observer before it gets the block that says so.
   const bool is_cut_off = own_row != nullptr && exact_text_at(*own_row, "duty") == "observes" &&
@@ -392,7 +393,7 @@ void print_step(const json& answer) {
 void add_program_renewal(CLI::App& member_group, Context& context) {
   auto* command = member_group.add_subcommand(
       "renew-programs",
-      "New keys for the programs of the institution's node, as security "
+      "New keys for the service accounts of the institution's node, as security "
       "administrator on the node's machine");
   const auto config = add_required(*command, "--config", "the node's configuration");
   command->footer(

@@ -37,7 +37,7 @@ Result<void> add_nodes(const ProposalOptions& options, const GovernanceView& vie
   if (options.replace.empty()) return ok();
   if (changes.nodes_added.size() != 1) {
     return fail(Errc::bad_argument,
-                "--replace needs the new node: --add-node CARD, or a --file that adds one");
+                "--replace needs the new node: --add-node FILE, or a --file that adds one");
   }
   TRY(changes.nodes_added.front().replaces, view.find_node(options.replace));
   return ok();
@@ -177,7 +177,7 @@ Result<std::vector<InstitutionId>> place_evaluators(std::vector<InstitutionId> n
   }
   if (named.size() != 1) {
     return fail(Errc::bad_argument,
-                "--evaluators: name two of the present evaluators ('baolian gov nodes') and one "
+                "--evaluators: name two of the present key holders ('baolian gov nodes') and one "
                 "new one. For new keys alone, use --new-pseudonym-keys");
   }
   places[free] = named.front();
@@ -189,13 +189,14 @@ Result<contracts::PseudonymChange> change_pseudonyms(const ProposalOptions& opti
   contracts::PseudonymChange out{{}, options.new_pseudonym_keys};
   if (options.evaluators.empty() && !out.new_keys) return out;
   if (!contracts::Rules{view.epoch().protocol_version}.has_evaluators) {
-    return fail(
-        Errc::bad_argument,
-        "evaluators need protocol version 3, which a vote of its own brings: baolian gov upgrade");
+    return fail(Errc::bad_argument,
+                "pseudonym key holders need protocol version 3, which a vote of its own brings: "
+                "baolian gov upgrade");
   }
   if (options.evaluators.empty() && !view.evaluators().empty()) return out;
   if (options.evaluators.size() != contracts::kEvaluators) {
-    return fail(Errc::bad_argument, "name three institutions as evaluators: --evaluators A,B,C");
+    return fail(Errc::bad_argument,
+                "name three institutions as pseudonym key holders: --evaluators A,B,C");
   }
   for (const std::string& name : options.evaluators) {
     TRY(out.evaluators.emplace_back(), view.find_institution(name));
@@ -226,10 +227,12 @@ std::shared_ptr<ProposalOptions> add_proposal_options(CLI::App& command) {
   auto out = std::make_shared<ProposalOptions>();
   command.add_option("--reason", out->reason,
                      "why, for the other institutions; everybody in the network can read it");
-  command.add_option("--add", out->add,
-                     "card of an institution that joins (baolian keys new); or up to 100 cards of "
-                     "observers, or their folder");
-  command.add_option("--add-node", out->add_node, "card with a new node of an institution");
+  command.add_option(
+      "--add", out->add,
+      "public key file of an institution that joins (baolian keys new); or up to 100 files of "
+      "observers, or their folder");
+  command.add_option("--add-node", out->add_node,
+                     "public key file with a new node of an institution");
   command.add_option("--replace", out->replace, "node that the added one replaces");
   command.add_option("--remove-node", out->remove_node, "node that leaves");
   command.add_option("--move-node", out->move_node, "NODE=HOST:PORT: new address");
@@ -237,7 +240,7 @@ std::shared_ptr<ProposalOptions> add_proposal_options(CLI::App& command) {
   command.add_option("--observer", out->observer, "node that shall not vote any more");
   command.add_option("--rename", out->rename, "INSTITUTION=NAME: its new public name");
   command.add_option("--leave", out->leave, "institution that leaves and completes its claims");
-  command.add_option("--suspend", out->suspend, "institution whose members may not sign");
+  command.add_option("--suspend", out->suspend, "institution whose users may not sign");
   command.add_option("--reinstate", out->reinstate, "institution that is active again");
   command.add_option("--remove", out->remove, "institution that left or was suspended before");
   command.add_option("--member-keys", out->member_keys,

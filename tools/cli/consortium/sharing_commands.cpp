@@ -78,7 +78,7 @@ void print_approved_shared(const json& answer) {
   const bool is_signed = answer.value("signed", false);
   if (!is_signed) print_printable(exact_text_at(answer, "terms"));
   fmt::print(
-      "{}, version {}\nlead insurer  {}\nsharers       {}\nyou bear      {} of all payouts\n",
+      "{}, version {}\nlead insurer  {}\nco-insurers   {}\nyou bear      {} of all payouts\n",
       text_at(answer["name"], "en"), number_at(answer, "version"),
       text_at(answer, "institution_name"), sharers_text(answer["sharers"]),
       share_text(number_at(answer, "own_share")));
@@ -158,10 +158,11 @@ void add_sharing_commands(CLI::App& product_group, Context& context) {
   approve->add_option("file", options->file, "written by baolian product publish")->required();
   approve->add_flag("--sign", options->signs, "agree to the terms and the share");
 
-  auto* send = product_group.add_subcommand("send", "Publish a product that its sharers signed");
+  auto* send =
+      product_group.add_subcommand("send", "Publish a product that its co-insurers signed");
   send->footer("Example:\n  baolian product send shared.json");
   auto* files = add_action<std::vector<std::string>>(*send, context, send_shared, print_published);
-  send->add_option("files", *files, "the signed file, or the copy of each sharer")->required();
+  send->add_option("files", *files, "the signed file, or the copy of each co-insurer")->required();
 }
 
 }  // namespace baolian::cli

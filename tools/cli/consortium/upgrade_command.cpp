@@ -287,11 +287,12 @@ class UpgradeVote {
     std::string names;
     for (const InstitutionId& id : proposed.evaluators)
       names += (names.empty() ? "" : ",") + view_.institution_name(id);
-    return fail(Errc::bad_argument,
-                fmt::format("{} has proposed the evaluators. To agree, run the command with "
-                            "--evaluators '{}'. To disagree: baolian gov reject {}",
-                            text_at(open.front(), "by_name"), names,
-                            short_id(open.front().at("proposal"))));
+    return fail(
+        Errc::bad_argument,
+        fmt::format("{} has proposed the pseudonym key holders. To agree, run the command with "
+                    "--evaluators '{}'. To disagree: baolian gov reject {}",
+                    text_at(open.front(), "by_name"), names,
+                    short_id(open.front().at("proposal"))));
   }
 
   /// Each institution votes for the oldest proposal, and withdraws its own later one.
@@ -392,8 +393,8 @@ void add_upgrade_command(CLI::App& governance_group, Context& context) {
   command->footer(
       "Each institution with a validator runs it until it shows version 4. A run shows the next\n"
       "open step, signs it, and names who must still vote. Repeating it is harmless. The steps\n"
-      "are version 2, version 3, evaluators, attestors without operators, and version 4. Only the\n"
-      "first needs a file, which the institutions sign in turn.\n\n"
+      "are version 2, version 3, pseudonym key holders, attestors without operators, and\n"
+      "version 4. Only the first needs a file, which the institutions sign in turn.\n\n"
       "Upgrade all nodes first: an older release cannot follow, and no vote leads back.\n\n"
       "Examples:\n"
       "  baolian --profile hospital-a-security.json gov upgrade\n"

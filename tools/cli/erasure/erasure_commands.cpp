@@ -128,7 +128,7 @@ void print_what_remains() {
       "- Older backups, until the institution removes them.\n"
       "- Encrypted files of reports that the chain never accepted, if it lacks their stay.\n"
       "- Keyed hashes that keep a stay or invoice from being paid twice, and those of charges and\n"
-      "  receipts that releases up to 0.4 stored. With the node's key, they confirm a guess.\n"
+      "  payments that releases up to 0.4 stored. With the node's key, they confirm a guess.\n"
       "- Traces of deleted files on a disk, until the institution replaces its storage key.\n"
       "- Decisions, payments, forms and access logs. They are books and audit records.\n"
       "- Later records, the hospital's own system, paper, the bureau's settlements and copies in\n"
@@ -267,8 +267,9 @@ void add_erasure_commands(CLI::App& app, Context& context) {
                  "drop the tasks that are not done; exit 1 if too late")
       ->excludes(check);
   erase
-      ->add_option("--confirm-destruction", request->in.confirm_destruction,
-                   "decide this doubt, for which 'audit erasure' lists the record as held")
+      ->add_option(
+          "--confirm-destruction", request->in.confirm_destruction,
+          "decide this referral reason, for which 'audit erasure' lists the record as held")
       ->needs("--record")
       ->excludes("--person", "--person-file", "--form", "--check", "--cancel");
   on_run(*erase, context, [&context, request] { return run_record_erase(context, *request); });

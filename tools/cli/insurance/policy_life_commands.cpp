@@ -406,7 +406,7 @@ void print_payee(const json& answer) {
                answer["state"] == "set"
                    ? "payouts for this person go to {payee}; refused orders that go there now: "
                      "{orders_changed:d}\n"
-                   : "{payee} is proposed; a second member gives the same number\n");
+                   : "{payee} is proposed; a second user gives the same number\n");
 }
 
 void add_end_command(CLI::App& group, Context& context) {
@@ -512,7 +512,7 @@ void add_class_command(CLI::App& group, Context& context) {
 void add_payee_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("payee", "Send the payouts for a person to somebody else");
   command->footer(
-      "A data officer proposes the payee. It counts when a second member gives the same number.\n"
+      "A data officer proposes the payee. It counts when a second user gives the same number.\n"
       "It counts for all policies of the insured person here, also for later renewals.\n\n"
       "Example:\n  baolian policy payee 7c1e --person-file heir.txt --form G-2027-114");
   auto* options = add_action<PayeeOptions>(*command, context, name_payee, print_payee);
@@ -520,7 +520,7 @@ void add_payee_command(CLI::App& group, Context& context) {
   command->add_option("--person-file", options->file, "file with the payee's number; - = stdin")
       ->required();
   add_list_options(*command, *options, ListPurpose::one_person);
-  command->add_option("--form", options->form, "number of the paper that names the payee");
+  command->add_option("--form", options->form, "number of the document that names the payee");
 }
 
 }  // namespace
@@ -615,7 +615,7 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
       policy_group.add_subcommand("set-balances", "Prepare what persons used up before the chain");
   balances->footer(
       "The table has the columns person, expense and paid, and optionally pre_existing. A product\n"
-      "with several liabilities may need the column liability.\n"
+      "with several coverages may need the column liability.\n"
       "An officer of the bureau signs the output (policy approve), then it is sent\n"
       "(policy send).\n\nExample:\n  baolian policy set-balances spring.csv --output "
       "balances.json");

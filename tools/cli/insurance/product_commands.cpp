@@ -467,7 +467,7 @@ void add_policy_options(CLI::App& command, ExplainOptions& options) {
 void add_product_explain(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("explain", "Decide the bills of a file under a product");
   command->footer(
-      "Needs no node and changes nothing: what the program would decide, and why. Each person's\n"
+      "Needs no node and changes nothing: the automatic decision, and why. Each person's\n"
       "stays follow each other in one policy year. Without --expense and --paid the year begins\n"
       "with the first of them. A bill with a settlement number counts as confirmed by the bureau.\n"
       "\nExamples:\n"
@@ -498,7 +498,7 @@ void add_product_explain(CLI::App& group, Context& context) {
   command->add_option("--expense", options->expense,
                       "GROUP=AMOUNT: expense of the year before; may be repeated");
   command->add_option("--paid", options->paid,
-                      "LIABILITY=AMOUNT: paid in the year before; may be repeated");
+                      "COVERAGE=AMOUNT: paid in the year before; may be repeated");
   command->add_option("--others-paid", options->others_paid,
                       "INVOICE=AMOUNT: paid by other insurers of the invoice with this number; may "
                       "be repeated");

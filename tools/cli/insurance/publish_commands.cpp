@@ -158,12 +158,12 @@ void print_policy(const json& policy) {
   }
   if (policy.contains("payee")) print_filled(policy, "payee    {payee}\n");
   if (policy.contains("proposed_payee")) {
-    print_filled(policy, "proposed {proposed_payee} as payee; a second member must confirm it\n");
+    print_filled(policy, "proposed {proposed_payee} as payee; a second user must confirm it\n");
   }
   if (number_at(policy, "ended_ms") > 0) print_filled(policy, "ended    {ended_ms:time}\n");
   if (policy.contains("year")) {
     const json& year = policy["year"];
-    fmt::print("year     granted {}, paid {}, set off {}, overpaid {}\n",
+    fmt::print("year     approved {}, paid {}, set off {}, overpaid {}\n",
                money_at(year, "granted_fen", currency), money_at(year, "paid_fen", currency),
                money_at(year, "set_off_fen", currency),
                money_at(year, "overpayment_fen", currency));
@@ -179,10 +179,10 @@ void print_policy(const json& policy) {
     const std::uint64_t id = number_at(one, "id");
     const bool is_liability = (id & 0x8000U) != 0;
     const char* expense = (id & 0x2000U) != 0 ? "expense for pre-existing diseases" : "expense";
-    const char* of_group = (id & 0x4000U) != 0 ? "granted" : expense;
+    const char* of_group = (id & 0x4000U) != 0 ? "approved" : expense;
     table.add_row({is_liability
-                       ? fmt::format("{}, liability {}",
-                                     policy.contains("year") ? "granted" : "paid", id & 0x7FFFU)
+                       ? fmt::format("{}, coverage {}",
+                                     policy.contains("year") ? "approved" : "paid", id & 0x7FFFU)
                        : fmt::format("{}, group {}", of_group, id & 0x1FFFU),
                    money(number_at(one, "amount_fen"), currency)});
   }
@@ -240,9 +240,10 @@ void add_publish_command(CLI::App& product_group, Context& context) {
       "  baolian product publish with-sharers.json --output shared.json");
   auto* options = add_action<PublishOptions>(*command, context, publish_product, print_published);
   add_options(*command, *options, "--product");
-  command->add_option("--output", options->output,
-                      "for a product with sharers: publish nothing yet, and write the file that "
-                      "they sign");
+  command->add_option(
+      "--output", options->output,
+      "for a product with co-insurers: publish nothing yet, and write the file that "
+      "they sign");
   command->add_flag("--foreign-lists", options->foreign_lists,
                     "accept lists that another insurer keeps, and can change");
   command->add_flag(
@@ -299,7 +300,7 @@ void add_policy_show_command(CLI::App& policy_group, Context& context) {
       {"recompute",
        "Decide the claims of a policy year again",
        "After the change to protocol version 4, for a year with older decisions. Each claim gets\n"
-       "the grant that today's bills, cover and order of payers give, and money can move.\n\n"
+       "the benefit that today's bills, cover and order of payers give, and money can move.\n\n"
        "Example:\n  baolian policy recompute 5c…",
        {{"policy", "--accept",
          "--paid-outside: what you paid outside baolian and have not booked; 0 for nothing",

@@ -140,7 +140,7 @@ class SimulationText {
     return rows("by age", &pricing::DesignReport::by_age,
                 [](const auto& row) { return row.group; }) +
            rows("by a person's payout", &pricing::DesignReport::by_size, size_label) +
-           rows("by liability", &pricing::DesignReport::by_liability, liability_label);
+           rows("by coverage", &pricing::DesignReport::by_liability, liability_label);
   }
 
   std::string notes(const SimulateOptions& options) const {
@@ -160,7 +160,7 @@ class SimulationText {
     const bool has_unused = std::ranges::count(first_.by_liability, std::uint64_t{0},
                                                &pricing::LiabilityRow::paid_fen) > 0;
     if (report_.table_bills > 0 && has_unused) {
-      out += "A table has no item codes, so liabilities for certain items pay nothing of it.\n";
+      out += "A table has no item codes, so coverages for certain items pay nothing of it.\n";
     }
     if (report_.repeated_bills > 0) {
       out += "Bills that a later copy replaced: " + counted_text(report_.repeated_bills) + "\n";

@@ -189,7 +189,7 @@ void add_statistics_command(CLI::App& product_group, Context& context) {
   auto* command =
       product_group.add_subcommand("statistics", "Insured persons, premium and payouts");
   command->footer(
-      "For any member, at any node. The chain counts the totals. The insurer reports counties and\n"
+      "For any user, at any node. The chain counts the totals. The insurer reports counties and\n"
       "ages after each day, and opens the sum of the payouts after each month.\n\nExamples:\n"
       "  baolian product statistics 9a…\n"
       "  baolian product statistics 9a… --population counties.csv");

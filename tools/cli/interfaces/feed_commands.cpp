@@ -151,7 +151,7 @@ void add_feed_commands(CLI::App& app, Context& context) {
   overview->add_option("--from", *from, "day or time, at most 7 days ago; default: today");
 
   add_command<v1::ShowCaller>(app, context,
-                              {"whoami", "The profile's member and roles, as the chain has them",
+                              {"whoami", "The profile's user and roles, as the chain has them",
                                "Example:\n  baolian whoami"},
                               print_own_member);
 }

@@ -63,7 +63,7 @@ void print_login_file(const nlohmann::json& made) {
 
 void add_login_file(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand(
-      "login-file", "Make the file with which the profile's member signs in to the console");
+      "login-file", "Make the file with which the profile's user signs in to the console");
   const auto file = add_required(*command, "file", "where to write it");
   const auto passphrase_file =
       add_optional(*command, "--passphrase-file",

@@ -43,7 +43,7 @@ Result<json> test_payment_port(const node::PortRun& run, const std::string& pers
   if (!second || second->reference != first->reference) {
     return fail(Errc::rejected,
                 "the same order got another answer the second time, so it may have been paid "
-                "twice. For a decision that is paid, the program must repeat the first reference");
+                "twice. For a decision that is paid, the adapter must repeat the first reference");
   }
   out["reference"] = first->reference;
   if (run.config.payment_inquiry_program.empty()) return out;
@@ -82,13 +82,13 @@ void print_port_test(const json& answer) {
 }  // namespace
 
 void add_port_commands(CLI::App& app, Context& context) {
-  auto* command = add_group(app, "port", "Try the programs that send notices and pay")
-                      ->add_subcommand("test", "Run the program with test data, as the node would");
+  auto* command = add_group(app, "port", "Try the adapters that send notices and pay")
+                      ->add_subcommand("test", "Run the adapter with test data, as the node would");
   command->footer(
       "A payment is of 0.01 and marked as a test. It is ordered twice and must be paid once.\n\n"
       "Example:\n  baolian port test payment --config node.toml");
   auto* options = add_action<PortOptions>(*command, context, test_port, print_port_test);
-  command->add_option("port", options->port, "which program")
+  command->add_option("port", options->port, "which adapter")
       ->required()
       ->check(CLI::IsMember({"payment", "notice"}));
   command->add_option("--config", options->config, "the node's configuration")

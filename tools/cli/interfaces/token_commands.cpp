@@ -68,7 +68,7 @@ void print_tokens(const nlohmann::json& list) {
     const std::uint64_t used_ms = number_at(token, "last_used_ms");
     fmt::print("{}  ", short_id(token["id"]));
     print_filled(token, "{name}: {state}, last day {to}\n");
-    fmt::print("  member {}, from {}\n  {}\n  last used: {}; refused requests: {}\n",
+    fmt::print("  service account {}, from {}\n  {}\n  last used: {}; refused requests: {}\n",
                short_id(token["member"]), listed(token["networks"]), listed(token["routes"]),
                used_ms == 0 ? "never" : iso_time(used_ms), number_at(token, "refused"));
   }
@@ -84,9 +84,9 @@ void add_token_commands(CLI::App& app, Context& context) {
       "Example:\n  baolian token new his --route 'POST /v1/discharges' --network 10.2.0.0/16 --to "
       "2027-06-30");
   auto* token = add_action<NewToken>(*make, context, ask_new_token, print_new_token);
-  make->add_option("member", token->member, "name or id of the program for which it stands")
+  make->add_option("member", token->member, "name or id of the service account for which it stands")
       ->required();
-  make->add_option("--name", token->name, "of the token; default: the member");
+  make->add_option("--name", token->name, "of the token; default: the service account");
   make->add_option("--route", token->routes, "method and path, with * for an id; repeatable")
       ->required();
   make->add_option("--network", token->networks, "IP address or range of the system; repeatable")

@@ -339,7 +339,7 @@ void add_lab_commands(CLI::App& app, Context& context) {
 
   CLI::App* ask =
       add("ask", "Ask a bureau how many persons are in each cell", run_lab_ask,
-          "All members can read question and answer.\n\nExample:\n"
+          "All institutions can read question and answer.\n\nExample:\n"
           "  baolian lab ask --year 2026 --by outside_catalogue --noise fine --reason pricing");
   add_lab_choices(*ask, *options);
   ask->add_option("--reason", options->choices.reason, "public, so name no person");

@@ -282,12 +282,12 @@ Result<json> take_over_keys(Context& context, std::string member) {
 }
 
 void add_take_over(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand(
-      "take-over-keys", "Answer for the persons' keys that another member registered");
+  auto* command = group.add_subcommand("take-over-keys",
+                                       "Answer for the persons' keys that another user registered");
   command->footer(
-      "For data officers. Keys stop when the member who registered them leaves or is suspended,\n"
-      "because that member may hold one. Take them over only if you trust that member's work.\n"
-      "With the whole id you can do so before the member leaves.\n\n"
+      "For data officers. Keys stop when the user who registered them leaves or is suspended,\n"
+      "because that user may hold one. Take them over only if you trust that user's work.\n"
+      "With the whole id you can do so before the user leaves.\n\n"
       "Example:\n  baolian consent take-over-keys 3f2a91c4");
   const auto member = add_required(*command, "member", "its id, as baolian consent keys shows it");
   command->callback([member, &context] {
@@ -303,7 +303,7 @@ void add_keys(CLI::App& group, Context& context) {
        "Keys for which this attestor signed without evidence that it still has: a consent that "
        "such\n"
        "a key signed may not be the person's. --all also lists keys that other attestors vouched\n"
-       "for. A key is stopped if the member who registered it is no data officer any more.\n\n"
+       "for. A key is stopped if the user who registered it is no data officer any more.\n\n"
        "Example:\n  baolian consent keys",
        {{"--all: also keys that other attestors vouched for"}},
        "keys"},

@@ -27,7 +27,7 @@ void print_patient_records(const json& answer) {
 }
 
 void print_emergency_counts(const json& answer) {
-  input::Table table({{"hospital"}, {"member"}, {"accesses"}, {"records"}});
+  input::Table table({{"hospital"}, {"user"}, {"accesses"}, {"records"}});
   std::uint64_t total = 0;
   for (const json& hospital : answer["hospitals"]) {
     total += number_at(hospital, "accesses");

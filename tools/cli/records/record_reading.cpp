@@ -63,7 +63,7 @@ std::string content_text(const Context& context, BytesView content, const std::s
 
 void print_papers(const json& answer) {
   for (const auto& paper : answer.value("papers", json::array())) {
-    print_filled(paper, "paper brought to the claim: record {record}\n");
+    print_filled(paper, "supporting document brought to the claim: record {record}\n");
   }
 }
 

@@ -24,7 +24,7 @@ struct RegionAccountOptions {
 };
 
 void print_regions(const json& answer) {
-  input::Table table({{"code"}, {"name"}, {"office"}});
+  input::Table table({{"code"}, {"name"}, {"clearing centre"}});
   for (const json& region : answer["regions"]) {
     std::string office = region["office"].is_null() ? "none" : text_at(region["office"], "address");
     if (region["chain_id"] == answer["chain_id"]) office += " (this region)";
@@ -37,13 +37,14 @@ void print_regions(const json& answer) {
     waiting.add_row(
         {text_at(one, "stay").substr(0, 12), text_at(one, "region"),
          iso_time(number_at(one, "since_ms")),
-         one["waits_for"] == "clerk" ? "a clerk: the bill was rejected" : "the office"});
+         one["waits_for"] == "clerk" ? "a clerk: the bill was rejected" : "the clearing centre"});
   }
   if (!answer["waiting"].empty())
     fmt::print("\n{}'baolian counter show STAY' says why\n", waiting.text());
   if (answer["own_entry"].is_null()) return;
-  fmt::print("\nThis office's entry for the directory. Check its code, name and address:\n{}\n",
-             answer["own_entry"].dump(1));
+  fmt::print(
+      "\nThis clearing centre's entry for the directory. Check its code, name and address:\n{}\n",
+      answer["own_entry"].dump(1));
 }
 
 /// One line for each account whose sum may be incomplete.
@@ -61,13 +62,14 @@ std::string region_account_gaps(const json& answer) {
       const std::string currency = text_at(answer, "currency");
       out += fmt::format(
           "DIFFERENCE: {}: stay {} was credited {}, but the accounts have {}. If this lasts, ask "
-          "the office\n",
+          "the clearing centre\n",
           text_at(one, "party"), text_at(stay, "stay_number"),
           money_at(stay, "credited_fen", currency), money_at(stay, "in_accounts_fen", currency));
     }
     if (one.value("may_lack_stays", false)) {
-      out += fmt::format("INCOMPLETE: {}: the office has stays whose hospital it does not know\n",
-                         text_at(one, "name"));
+      out += fmt::format(
+          "INCOMPLETE: {}: the clearing centre has stays whose hospital it does not know\n",
+          text_at(one, "name"));
     }
   }
   return out;
@@ -80,7 +82,7 @@ void print_region_accounts(const json& answer) {
   input::Table table({{"party"},
                       {"name"},
                       {"decisions", input::Align::right},
-                      {"office owes", input::Align::right},
+                      {"centre owes", input::Align::right},
                       {"state"},
                       {"transfer"}});
   for (const json& one : answer["accounts"]) {
@@ -147,17 +149,19 @@ void add_region_commands(CLI::App& app, Context& context) {
   CLI::App& group = *add_group(app, "region", "Settlement with other regions (跨区域结算)");
   CLI::App& list = *group.add_subcommand("list", "The directory of regions, and stays that wait");
   list.footer(
-      "An office also prints its own entry for the directory.\n\nExample:\n  baolian region list");
+      "A clearing centre also prints its own entry for the directory.\n\nExample:\n  baolian "
+      "region list");
   on_run(list, context, [&context]() -> Result<void> {
     TRY(const json answer, context.call<v1::ListRegions>({}));
     show(context, answer, [&](const json& /*with_short_ids*/) { print_regions(answer); });
     return ok();
   });
 
-  CLI::App& account = *group.add_subcommand("account", "What offices owe hospitals for a month");
+  CLI::App& account = *group.add_subcommand(
+      "account", "What cross-region clearing centres owe hospitals for a month");
   account.footer(
-      "An office has a sum for each hospital. A hospital asks each region to which it has sent a\n"
-      "stay. Both note the bank transfer with --paid. The access is recorded.\n\n"
+      "A clearing centre has a sum for each hospital. A hospital asks each region to which it has\n"
+      "sent a stay. Both note the bank transfer with --paid. The access is recorded.\n\n"
       "Examples:\n  baolian region account --month 2026-03\n"
       "  baolian region account --month 2026-03 --paid 330200 BANK-0072");
   const auto options = std::make_shared<RegionAccountOptions>();

@@ -130,8 +130,9 @@ void print_one_flag(const json& flag) {
   if (flag.contains("other_claim")) print_filled(flag, "other claim    {other_claim}\n");
   print_filled(flag, "opened         {opened_ms:time}, under rules of version {rules_version:d}\n");
   if (flag.contains("closed_ms")) {
-    fmt::print("{:<15}{} by {}\n", text_at(flag, "state"), iso_time(number_at(flag, "closed_ms")),
-               flag.contains("closed_by") ? text_at(flag, "closed_by_name") : "the program");
+    fmt::print(
+        "{:<15}{} {}\n", text_at(flag, "state"), iso_time(number_at(flag, "closed_ms")),
+        flag.contains("closed_by") ? "by " + text_at(flag, "closed_by_name") : "automatically");
     if (!exact_text_at(flag, "closing_reason").empty()) {
       print_filled(flag, "reason         {closing_reason}\n");
     }
@@ -169,7 +170,7 @@ void print_flag_counts(const json& rows, const char* heading, const char* name,
     fmt::print("{:>5}  {:>5}  {:>5}  {:>9}  {:>9}  {:>16}  {}", number_at(row, "flags"),
                number_at(row, "stops"), number_at(row, "open"), number_at(row, "confirmed"),
                number_at(row, "unfounded"), money_at(row, "saved_fen", currency),
-               exact_text_at(row, name).empty() ? "the program" : text_at(row, name));
+               exact_text_at(row, name).empty() ? "automatic" : text_at(row, name));
     print_filled(row,
                  number_at(row, "not_checked") > 0 ? " (not checked: {not_checked:d})\n" : "\n");
   }

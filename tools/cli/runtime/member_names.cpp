@@ -51,8 +51,8 @@ std::string decided_by(const json& decision, const Profile& profile, const std::
     const auto name = names.find(id);
     out += (out.empty() ? "" : ", ") + (name == names.end() ? short_id(one) : name->second);
   }
-  if (language == "zh") return out.empty() ? "由程序作出" : "理赔人员：" + out;
-  return out.empty() ? "by the insurer's program" : "by adjuster " + out;
+  if (language == "zh") return out.empty() ? "自动理赔" : "理赔人员：" + out;
+  return out.empty() ? "automatically" : "by adjuster " + out;
 }
 
 void name_member(const Profile& profile, const MemberId& member, const std::string& name) {

@@ -51,7 +51,7 @@ Result<json> send_sender(const Context& context, const SaveSenderOptions& option
 void print_sender(const json& sender) {
   fmt::print("{}\n", text_at(sender, "name"));
   if (!exact_text_at(sender, "encoding").empty()) print_filled(sender, "  --encoding {encoding}\n");
-  for (const json& member : sender.at("members")) fmt::print("  for member {}\n", short_id(member));
+  for (const json& member : sender.at("members")) fmt::print("  for user {}\n", short_id(member));
   for (const json& layout : sender.at("layouts")) {
     fmt::print("  heading {}: --for {}", listed(layout.at("heading")), text_at(layout, "purpose"));
     for (const char* const option : {"columns", "rows", "sheet"}) {
@@ -93,7 +93,7 @@ void add_sender_commands(CLI::App& app, Context& context) {
       "--for.\n"
       "--encoding applies to all of the sender's lists, bills and logs.\n"
       "Commands apply them with --sender NAME, or by default for --member.\n"
-      "For syslog, NAME is the host in the header; for a log program, its system.\n\n"
+      "For syslog, NAME is the host in the header; for a log adapter, its system.\n\n"
       "Examples:\n  baolian sender save bank paid.csv --for received --columns ignore=F --rows "
       "D=成功\n"
       "  baolian sender save his --encoding GB18030 --member 5c1e9a02");
