@@ -177,7 +177,7 @@ def stay_with_three_insurers(net, city, copay, full):
     check(payers(preview) == [*agreed(18800), ("consent_missing", None), *agreed(10000)] and not preview["complete"], f"{preview}")
     consent(net, WANG, "insurer-b")
     check(states(net, WANG) == ["ready"] * 3, "the signed form counts")
-    shows(screen(net, "preview", draft_of(file)), "bill 96,000.00 public funds 44,000.00 open 52,000.00", "City 18,800.00 agreed",
+    shows(screen(net, "preview", draft_of(file)), "bill 96,000.00 public funds 44,000.00 patient's share before insurance 52,000.00", "City 18,800.00 agreed",
           "Co-payments 7,000.00 agreed", "Full 10,000.00 agreed", "the patient pays 16,200.00", f"name: {bundles.made_up_name(WANG)}")
     shows(json.dumps(settle(net, draft_of(file), fine=(1, 2))), "lies in the future")
     check(not is_reported(net, 1), "a preview reports nothing")

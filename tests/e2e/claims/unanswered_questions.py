@@ -79,7 +79,7 @@ def settlement_of_a_reported_bill(city: City) -> None:
     tasks = city.net.cli(CLERK, "task", "list", "--kind", "receipt_missing")["tasks"]
     check(answer["receipt_missing"] and answer["stay"] in [one["subject"] for one in tasks], f"the clerk is asked for the total: {tasks}")
     shown = city.net.run(city.net.programs.cli, "--profile", city.net.profile(CLERK), "counter", "show", answer["stay"]).stdout
-    check("the receipt is missing" in shown, shown)
+    check("the amount collected is missing" in shown, shown)
     refusal = city.net.cli(CLERK, "counter", "leave", answer["stay"], fine=(1, 2, 3))
     check("does not know what is due" in refusal["message"], refusal)
     left = city.net.cli(CLERK, "counter", "leave", answer["stay"], "--paid=20000.00")

@@ -158,7 +158,7 @@ def many_join(net):
     cards = [shutil.copy(new_card(number, name, "--observer"), folder) for number, name in enumerate(names)]
     published = net.cli(SECURITY, "keys", "show", folder, "--own", cards[1])["fingerprint"]
     namesake = new_card(3, "West", "--observer")
-    check("lacks your card" in net.cli(SECURITY, "keys", "show", folder, "--own", namesake, fine=(2,))["message"], "a replaced card is noticed")
+    check("lacks your public key file" in net.cli(SECURITY, "keys", "show", folder, "--own", namesake, fine=(2,))["message"], "a replaced card is noticed")
     for more, why in (([namesake], "are called West"), ([cards[0]], "of one institution"), ([new_card(4, "South")], "South would vote"),
                       (["--leave", "insurer-b"], "nothing else")):
         refused = net.cli(SECURITY, "gov", "propose", "--add", folder, *more, fine=(2,))

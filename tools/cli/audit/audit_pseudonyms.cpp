@@ -3,7 +3,6 @@
 
 #include "cli/audit/audit_query.h"
 #include "cli/runtime/route_command.h"
-#include "formats/input/table.h"
 #include "node/audit/api/counts_api.h"
 
 namespace baolian::cli {

@@ -14,7 +14,6 @@
 #include "cli/runtime/route_command.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
-#include "ledger/genesis.h"
 #include "node/audit/api/counts_api.h"
 #include "node/claims/accounts/account_routes.h"
 #include "node/claims/accounts/accounts_api.h"
@@ -180,12 +179,9 @@ Result<json> send_confirmation(Context& context, const AccountOptions& options) 
     body["with"] = receiver.hex();
   }
   if (!options.amount.empty()) {
-    TRY(const ledger::Genesis genesis, context.genesis());
     // The list shows a hospital's debt with a minus. The node checks who pays.
-    const auto fen = fhir::parse_amount(options.amount.substr(options.amount[0] == '-' ? 1 : 0),
-                                        fhir::currency_minor_digits(genesis.currency));
-    if (!fen) return fail(Errc::bad_argument, "--amount is such as 16400.00");
-    body["amount_fen"] = *fen;
+    const std::string amount = options.amount.substr(options.amount[0] == '-' ? 1 : 0);
+    TRY(body["amount_fen"], typed_amount(context, amount, "--amount"));
   }
   return send_as_employee(
       context, target + "/confirm", std::move(body),

@@ -10,7 +10,6 @@
 #include "cli/runtime/member_names.h"
 #include "cli/runtime/output.h"
 #include "cli/runtime/signed_operation.h"
-#include "formats/input/table.h"
 #include "node/consortium/administration/objections.h"
 
 namespace baolian::cli {

@@ -240,8 +240,7 @@ Result<void> run_audit_erasure(Context& context, const ErasureOptions& options) 
 
 std::shared_ptr<ErasureOptions> add_erasure_person(CLI::App& command) {
   auto options = std::make_shared<ErasureOptions>();
-  command.add_option("--person", options->person, "the person's number");
-  command.add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  add_person_options(command, options->person, options->person_file);
   return options;
 }
 

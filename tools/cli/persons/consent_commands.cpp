@@ -10,7 +10,6 @@
 #include "cli/runtime/output.h"
 #include "cli/runtime/route_command.h"
 #include "crypto/hash.h"
-#include "formats/input/table.h"
 #include "node/claims/access/consents_api.h"
 
 namespace baolian::cli {

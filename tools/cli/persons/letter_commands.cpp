@@ -10,7 +10,6 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
 #include "core/file.h"
-#include "formats/input/table.h"
 #include "node/claims/insurer/desk/claims_api.h"
 
 namespace baolian::cli {

@@ -7,7 +7,6 @@
 #include "cli/records/record_reading.h"
 #include "cli/runtime/route_command.h"
 #include "crypto/base64.h"
-#include "formats/input/table.h"
 #include "node/claims/access/records_api.h"
 
 namespace baolian::cli {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/claims/account_commands.h"
-#include "cli/claims/settlement_commands.h"
+#include "cli/runtime/commands.h"
 #include "formats/input/table.h"
 #include "node/regions/hospital/regions_api.h"
 
