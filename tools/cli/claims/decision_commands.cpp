@@ -8,15 +8,14 @@
 #include "cli/audit/audit_query.h"
 #include "cli/claims/bill_view.h"
 #include "cli/persons/person_key.h"
-#include "cli/runtime/commands.h"
 #include "cli/runtime/member_names.h"
-#include "cli/runtime/output.h"
-#include "cli/runtime/task_commands.h"
+#include "cli/runtime/route_command.h"
 #include "crypto/base64.h"
 #include "formats/input/supplement_json.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
 #include "node/claims/insurer/desk/claims_api.h"
+#include "node/claims/insurer/desk/payments_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -131,8 +130,9 @@ Result<json> supplement(Context& context, const std::string& claim, const std::s
 void add_supplement(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("supplement", "Bring what a claim waits for");
   command->footer(
-      "--facts is JSON: classes of items that had none, and lines that were missing; the program\n"
-      "decides on them. 'item' and 'invoice' are indexes: the numbers of 'claim bill' less 1.\n"
+      "--facts is JSON: classes of items that had none, and lines that were missing; the node\n"
+      "decides on them automatically. 'item' and 'invoice' are indexes: the numbers of\n'claim "
+      "bill' less 1.\n"
       "  {\"items\": [{\"item\": 0, \"class\": \"C\"}],\n"
       "   \"lines\": [{\"invoice\": 0, \"name\": \"床位费\", \"code\": \"110900001\",\n"
       "              \"amount\": \"75.00\", \"class\": \"B\"}]}\n"
@@ -141,8 +141,8 @@ void add_supplement(CLI::App& group, Context& context) {
       "Examples:\n  baolian claim supplement 41d0… --facts classes.json\n"
       "  baolian claim supplement 41d0… --paper receipt.pdf");
   const auto id = add_required(*command, "claim", "claim id");
-  const auto file = add_optional(*command, "--facts", "facts for the program (JSON)");
-  const auto paper = add_optional(*command, "--paper", "a document for people");
+  const auto file = add_optional(*command, "--facts", "facts for the automatic decision (JSON)");
+  const auto paper = add_optional(*command, "--paper", "a supporting document for adjusters");
   command->get_option("--facts")->excludes("--paper");
   command->callback([id, file, paper, &context] {
     show(context, supplement(context, *id, *file, *paper),
@@ -238,42 +238,31 @@ void print_recomputed(const json& answer) {
                                                   : "NOT RECOMPUTED: something differs");
 }
 
+void print_payment_outcome(const json& answer, const json& sent) {
+  print_filled(answer,
+               sent["returned"] == true
+                   ? "recorded: returned. The new order is {state}; see 'baolian task list'\n"
+               : sent["unpaid"] == true ? "recorded: not paid\n"
+                                        : "recorded: paid, reference {reference}\n");
+}
+
 void add_payment_outcome(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("outcome", "Record what the bank says about an order");
-  command->footer(
-      "For an order without an answer that is held or was tried three times. Ask the bank first,\n"
-      "and have it stop an order that is still open. --reference also books an order that you\n"
-      "paid by hand, because the bank refuses it or the node has no payment_program. A reference\n"
-      "that is booked already needs --accept. --returned reverses a payment. A new order then\n"
-      "waits until an adjuster answers its task.\n\n"
-      "Examples:\n  baolian payment outcome 41d0… --decision 1 --unpaid\n"
-      "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071\n"
-      "  baolian payment outcome 41d0… --decision 1 --returned --reference BANK-0071");
-  const auto id = add_required(*command, "claim", "claim id");
-  auto number = std::make_shared<std::uint16_t>();
-  command->add_option("--decision", *number, "as in 'payment list'")->required();
-  const auto reference = add_optional(*command, "--reference", "the bank has paid, with this one");
-  const auto is_unpaid = add_switch(*command, "--unpaid", "the bank has not paid, and will not");
-  const auto is_returned =
-      add_switch(*command, "--returned", "the payment of --reference came back");
-  const auto reason = add_optional(*command, "--reason", "why it came back");
-  const auto accept = std::make_shared<std::optional<Hash>>();
-  add_accept_option(*command, *accept);
-  command->callback([id, number, reference, is_unpaid, is_returned, reason, accept, &context] {
-    json body = {
-        {"claim", *id}, {"decision", *number}, {"reference", *reference}, {"unpaid", *is_unpaid}};
-    if (*is_returned) body["returned"] = true;
-    if (!reason->empty()) body["reason"] = *reason;
-    if (*accept) body["accept"] = (*accept)->hex();
-    show(context, context.post("/v1/payments/outcome", body), [&](const json& answer) {
-      if (*is_returned) {
-        return print_filled(
-            answer, "recorded: returned. The new order is {state}; see 'baolian task list'\n");
-      }
-      print_filled(answer,
-                   *is_unpaid ? "recorded: not paid\n" : "recorded: paid, reference {reference}\n");
-    });
-  });
+  add_command<v1::RecordPaymentOutcome>(
+      group, context,
+      {"outcome",
+       "Record what the bank says about an order",
+       "For an order without an answer that is held or was tried three times. Ask the bank first,\n"
+       "and have it stop an order that is still open. --reference also books an order that you\n"
+       "paid by hand, because the bank refuses it or the node has no payment_program. A reference\n"
+       "that is booked already needs --accept. --returned reverses a payment. A new order then\n"
+       "waits until an adjuster answers its task.\n\n"
+       "Examples:\n  baolian payment outcome 41d0… --decision 1 --unpaid\n"
+       "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071\n"
+       "  baolian payment outcome 41d0… --decision 1 --returned --reference BANK-0071",
+       {{"claim", "--decision: as in 'payment list'",
+         "--reference: the bank has paid, with this one",
+         "--unpaid: the bank has not paid, and will not", "--returned", "--reason", "--accept"}}},
+      print_payment_outcome);
 }
 
 }  // namespace
@@ -336,7 +325,8 @@ void add_payout_command(CLI::App& audit_group, Context& context) {
   command->footer(
       "--open opens the bill (a recorded access) and every commitment of the decision, runs the\n"
       "engine on the same inputs and compares to the last minor unit. It\n"
-      "also replays the policy year, and names each grant that the replay no longer gives.\n\n"
+      "also replays the policy year, and names each approved benefit that the replay no longer "
+      "gives.\n\n"
       "Example:\n  baolian audit payout 41d0… --open");
   const auto id = add_required(*command, "claim", "claim id");
   const auto open = add_switch(*command, "--open", "open the amounts: for auditors of the insurer");

@@ -12,6 +12,7 @@
 
 #include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
+#include "cli/runtime/route_command.h"
 #include "cli/runtime/short_ids.h"
 #include "cli/runtime/table_options.h"
 #include "cli/runtime/task_commands.h"
@@ -20,7 +21,6 @@
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
-#include "ledger/genesis.h"
 #include "node/claims/hospital/counter/counter_api.h"
 #include "node/claims/hospital/drafts/drafts_api.h"
 #include "node/claims/insurer/desk/claims_api.h"
@@ -54,7 +54,6 @@ struct SettleOptions {
   bool confirm_refund = false;
   bool base_cost_item = false;
   bool is_draft = false;  ///< `file` names a draft
-  std::uint64_t limit = v1::FindDrafts::In().limit;
 };
 
 Result<json> ask_cover(Context& context, const SettleOptions& options) {
@@ -69,7 +68,7 @@ Result<json> ask_cover(Context& context, const SettleOptions& options) {
 void print_cover(const json& answer) {
   if (answer["policies"].empty()) return fmt::print("no policy covers this day\n");
   const std::map<std::string, std::string> words = {
-      {"person_decides", "a person decides: the patient pays, and gets the payout by bank"},
+      {"person_decides", "manual review: the patient pays, and gets the payout by bank"},
       {"consent_for_one_stay", "consent for one stay only; check it with --stay NUMBER"},
       {"insurer_offline", "the insurer's node is not connected now"},
       {"premium_pending",
@@ -159,23 +158,21 @@ void print_sent_draft(const json& answer) {
   fmt::print("{}{}\n", remarks.empty() ? "" : ", ", remarks);
 }
 
-Result<json> ask_drafts(Context& context, const SettleOptions& options) {
-  return context.call<v1::FindDrafts>({.text = options.stay, .limit = options.limit});
-}
-
 void print_drafts(const json& answer) {
   if (answer["drafts"].empty()) return fmt::print("no waiting draft found\n");
-  input::Table table(
-      {{"draft"}, {"name"}, {"ID number"}, {"stay"}, {"days"}, {"total"}, {"arrived"}, {"note"}});
-  for (const json& one : answer["drafts"]) {
-    table.add_row({text_at(one, "id"), text_at(one, "patient_name"), text_at(one, "person"),
-                   text_at(one, "number"),
-                   text_at(one, "admitted") + " to " + text_at(one, "discharged"),
-                   money_at(one, "total_fen", text_at(answer, "currency")),
-                   table_time(number_at(one, "arrived_ms")), draft_remarks(one)});
-  }
-  fmt::print("{} of {}, the newest first\n{}", answer["drafts"].size(), number_at(answer, "found"),
-             table.text());
+  fmt::print("{} of {}, the newest first\n", answer["drafts"].size(), number_at(answer, "found"));
+  const auto days = [](const json& one) {
+    return text_at(one, "admitted") + " to " + text_at(one, "discharged");
+  };
+  print_table(answer, "drafts",
+              {{"draft", "id"},
+               {"name", "patient_name"},
+               {"ID number", "person"},
+               {"stay", "number"},
+               {"days", days},
+               {"total", "total_fen"},
+               {"arrived", "arrived_ms"},
+               {"note", draft_remarks}});
 }
 
 Result<json> discard_draft(Context& context, const SettleOptions& options) {
@@ -193,7 +190,7 @@ void print_bill_warnings(const json& answer) {
 }
 
 void print_previewed_split(const json& answer) {
-  for (const json& fault : answer["faults"]) print_filled(fault, "FAULT: {text}\n");
+  for (const json& fault : answer["faults"]) print_filled(fault, "VALIDATION ERROR: {text}\n");
   print_bill_warnings(answer);
   for (const json& note : answer.value("notes", json::array()))
     print_filled(note, "NOTE: {text}\n");
@@ -213,7 +210,7 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                     .encoding = options.encoding,
                     .sender = options.sender};
   if (!options.refund.empty()) {
-    TRY(in.refund, counter_amount(context, options.refund, "--refund"));
+    TRY(in.refund, typed_amount(context, options.refund, "--refund"));
   }
   if (options.is_draft) in.draft_id = options.file;
   if (options.is_draft && !node::DraftId::from_hex_text(in.draft_id)) {
@@ -251,7 +248,8 @@ void print_split(const json& answer) {
         "show' before you take or pay out money\n");
   if (answer.value("unchanged", false))
     fmt::print(
-        "nothing new was recorded: the stay had this receipt already. Do not take or pay out the "
+        "nothing new was recorded: the stay had this amount collected already. Do not take or pay "
+        "out the "
         "money again\n");
   print_bill_warnings(answer);
   fmt::print("{}", split_text(answer));
@@ -279,8 +277,9 @@ Result<json> read_split(Context& context, const std::string& stay, StayUse use) 
   TRY(const std::string id, named_stay(context, stay, use));
   TRY(json out, context.call<v1::ShowStay>(id, {}));
   if (out.contains("payers")) return out;
-  return fail(Errc::not_authorized,
-              "a split needs the role data_officer; 'baolian stay payers' shows the claims");
+  return fail(
+      Errc::not_authorized,
+      "a settlement breakdown needs the role data_officer; 'baolian stay payers' shows the claims");
 }
 
 Result<json> ask_splits(Context& context, const SettleOptions& options) {
@@ -297,9 +296,8 @@ void print_splits(const json& answer) {
     fmt::print(
         "NOT COMPLETE: unreadable files may correct further stays; see 'baolian stay rejected'\n");
   }
-  if (answer["stays"].empty())
-    return fmt::print("{}", has_unread ? "" : "no stay has an open point\n");
-  input::Table table({{"stay"}, {"id"}, {"name"}, {"open"}});
+  if (answer["stays"].empty()) return fmt::print("{}", has_unread ? "" : "no stay has a task\n");
+  input::Table table({{"stay"}, {"id"}, {"name"}, {"tasks"}});
   for (const json& split : answer["stays"]) {
     table.add_row({text_at(split, "number"), text_at(split, "id"), text_at(split, "patient_name"),
                    open_points(split) + (split.value("erased", false) ? " (bill erased)" : "")});
@@ -316,7 +314,7 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
     if (typed.empty()) return ok();
     const bool is_paid_out = typed.starts_with('-');
     TRY((is_paid_out ? paid_out : paid),
-        counter_amount(context, typed.substr(is_paid_out ? 1 : 0), option));
+        typed_amount(context, typed.substr(is_paid_out ? 1 : 0), option));
     return ok();
   };
   TRY(read(options.paid, "--paid", in.paid_fen, in.paid_out_fen));
@@ -340,7 +338,7 @@ Result<json> reverse_bill(Context& context, const SettleOptions& options) {
                      .bill_version = options.bill_version,
                      .accept = options.accept};
   if (!options.refund.empty()) {
-    TRY(in.refund_fen, counter_amount(context, options.refund, "--refund"));
+    TRY(in.refund_fen, typed_amount(context, options.refund, "--refund"));
   }
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
   if (!in.bill_version && !context.json && can_ask_user()) {
@@ -476,16 +474,13 @@ void add_draft_commands(CLI::App& group, Context& context) {
   add_sender_option(*send, options->sender);
   add_accept_option(*send, options->accept);
 
-  auto* list = group.add_subcommand("drafts", "The bills that wait for a clerk");
-  list->footer(
-      "The question is recorded. Go on with 'counter preview --draft'.\n\n"
-      "Examples:\n  baolian counter drafts\n  baolian counter drafts 0311");
-  options = add_action<SettleOptions>(*list, context, ask_drafts, print_drafts);
-  list->add_option("text", options->stay,
-                   "part of a name or stay number, or the last four characters of an ID number");
-  list->add_option("--limit", options->limit, "rows")
-      ->capture_default_str()
-      ->check(CLI::PositiveNumber);
+  add_command<v1::FindDrafts>(group, context,
+                              {"drafts",
+                               "The bills that wait for a clerk",
+                               "The question is recorded. Go on with 'counter preview --draft'.\n\n"
+                               "Examples:\n  baolian counter drafts\n  baolian counter drafts 0311",
+                               {{"text", "--limit"}}},
+                              print_drafts);
 
   auto* discard = group.add_subcommand("discard", "Remove a wrong or unneeded draft");
   discard->footer("Example:\n  baolian counter discard ZY-2026-0311");
@@ -495,12 +490,13 @@ void add_draft_commands(CLI::App& group, Context& context) {
 }
 
 void add_report_options(CLI::App& command, SettleOptions& options) {
-  command.add_option("--refund", options.refund,
-                     "what goes back to patient and insurers together; default: by the receipt.\n"
-                     "0.00 if only the report was wrong and the hospital never took the money.\n"
-                     "Not for a stay that insurers settled at the counter: use 'leave --paid'");
+  command.add_option(
+      "--refund", options.refund,
+      "what goes back to patient and insurers together; default: by the amount\ncollected. 0.00 "
+      "if only the report was wrong and the hospital never took the money.\n"
+      "Not for a stay that insurers settled at the counter: use 'leave --paid'");
   command.add_flag("--confirm-refund", options.confirm_refund,
-                   "confirm a refund that lowers the recorded receipt");
+                   "confirm a refund that lowers the amount collected");
   command.add_option("--wait-ms", options.wait_ms, "how long to wait for the insurers")
       ->capture_default_str()
       ->check(CLI::Range(0, 30'000));
@@ -512,8 +508,7 @@ void add_commands_before_discharge(CLI::App& group, Context& context) {
       "Ask at the admission, so that a missing consent is signed in time. The question is "
       "recorded.\n\nExample:\n  baolian counter cover --person-file -");
   auto* options = add_action<SettleOptions>(*cover, context, ask_cover, print_cover);
-  cover->add_option("--person", options->person, "the person's number");
-  cover->add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  add_person_options(*cover, options->person, options->person_file);
   cover->add_option("--day", options->day, "such as 2026-03-01; default: today");
   cover->add_option("--stay", options->stay, "its number, if the person consented for one stay");
   add_region_options(*cover, *options);
@@ -533,7 +528,8 @@ void add_commands_that_report(CLI::App& group, Context& context) {
   settle->footer(
       "Insurers that decide while the patient is at the counter pay the hospital. Take the rest "
       "from\n"
-      "the patient, then run 'counter leave'. A bill with faults is not reported (exit code 3).\n"
+      "the patient, then run 'counter leave'. A bill with validation errors is not reported\n(exit "
+      "code 3).\n"
       "A correction has all invoices of the stay, and shows what it replaces: by the old invoice,\n"
       "a later meta.lastUpdated, or --bill-version.\n"
       "The newest file again changes nothing.\n\n"
@@ -563,18 +559,19 @@ void add_commands_that_report(CLI::App& group, Context& context) {
 }
 
 void add_commands_about_stays(CLI::App& group, Context& context) {
-  auto* list = group.add_subcommand("show", "Stays with open points, or the split of one stay");
+  auto* list =
+      group.add_subcommand("show", "Stays with tasks, or the settlement breakdown of one stay");
   list->footer(
-      "Open points: patients at the counter, insurers that have not decided, missing receipts,\n"
+      "Tasks: patients at the counter, insurers that have not decided, unrecorded payments,\n"
       "and money between hospital and patient. The access is recorded.\n\n"
       "Examples:\n  baolian counter show\n  baolian counter show ZY-2026-0311");
   auto* options = add_action<SettleOptions>(*list, context, ask_splits, print_splits);
   list->add_option("stay", options->stay, "its number or id");
 
-  auto* leave = group.add_subcommand("leave", "Let the patient go, and record what was paid");
+  auto* leave = group.add_subcommand("leave", "Record the payment, and check the patient out");
   leave->footer(
       "Insurers that decide later pay the patient by bank. An insurer may have decided since your\n"
-      "last look: with --paid the answer says what to pay back. After a correction, run the "
+      "last query: with --paid the answer says what to pay back. After a correction, run the "
       "command\n"
       "again when the refund is paid. A new --paid corrects a wrong one; a total that is not due\n"
       "stops until you accept it.\n\nExamples:\n"
@@ -586,7 +583,7 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
           "--paid", options->paid,
           "what the patient has paid in all, less refunds; default: what 'counter settle'\n"
           "answered, if that is still due.\n"
-          "Needed at the counter while the split says that the share can rise.\n"
+          "Needed at the counter while the breakdown says that the share can rise.\n"
           "Always needed for a stay that another region settles.\n"
           "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
       ->check(
@@ -594,17 +591,18 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
   leave->add_option("--wrong-person-paid", options->wrong_person_paid,
                     "the part of --paid that a wrongly named person has paid in all,\nless all "
                     "that this person has collected; it can be negative");
-  leave->add_option("--receipt-tag", options->receipt_tag,
-                    "do nothing if the receipt has changed since a refusal or 'counter show "
-                    "--json' gave this tag");
+  leave->add_option(
+      "--receipt-tag", options->receipt_tag,
+      "do nothing if the amount collected has changed since a refusal or 'counter show "
+      "--json' gave this tag");
   leave->add_flag("--above-bill", options->above_bill,
                   "confirm an amount above the bill, such as a deposit");
   leave->add_flag("--confirm-refund", options->confirm_refund,
                   "confirm a refund above what is due, for a stay that another region settles");
   add_accept_option(*leave, options->accept);
 
-  auto* print =
-      group.add_subcommand("print", "The split and the insurers' letters, for the patient");
+  auto* print = group.add_subcommand(
+      "print", "The settlement breakdown and the insurers' letters, for the patient");
   print->footer(
       "Check the person's identity first. Each letter is recorded as with 'letter deliver'. If "
       "one\n"
@@ -620,19 +618,6 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
 }
 
 }  // namespace
-
-Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option) {
-  TRY(const ledger::Genesis genesis, context.genesis());
-  const std::string written = text;
-  std::erase(text, ',');
-  const auto out = fhir::parse_amount(text, genesis.minor_digits);
-  // "16,20" must not count as 1,620.
-  if (out && (text == written ||
-              fhir::format_money(*out, genesis.minor_digits, "").starts_with(written))) {
-    return out;
-  }
-  return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
-}
 
 Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
                                const std::string& kinds) {
