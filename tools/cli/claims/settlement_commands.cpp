@@ -344,7 +344,8 @@ Result<json> reverse_bill(Context& context, const SettleOptions& options) {
   if (!in.bill_version && !context.json && can_ask_user()) {
     TRY(const json stay, context.call<v1::ShowStay>(id, {}));
     fmt::print(stderr, "{}", split_text(stay));
-    if (!user_agrees("Reverse this bill?")) return fail(Errc::rejected, "nothing was done");
+    if (!user_agrees("Reverse this bill?"))
+      return fail(Errc::rejected, "you did not agree, so nothing was done");
     in.bill_version = number_at(stay, "bill_version");
   }
   return context.call<v1::Reverse>(id, in);

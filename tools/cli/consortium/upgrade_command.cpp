@@ -172,7 +172,7 @@ class UpgradeVote {
     if (!can_ask_user()) {
       fmt::print("{}", text);
     } else if (!user_agrees(text + "Sign this step?")) {
-      return fail(Errc::bad_argument, "nothing was signed");
+      return fail(Errc::bad_argument, "you did not agree, so nothing was signed");
     }
     return ok();
   }

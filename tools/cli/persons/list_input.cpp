@@ -60,7 +60,8 @@ Result<void> confirm_preview(const ListInput& list, const node::TableFile& file,
                fingerprint.hex());
   if (!is_open || !has_person || (asking == Asking::for_unknown && !preview.needs_accept))
     return ok();
-  if (!user_agrees("Go on with this list?")) return fail(Errc::bad_argument, "nothing was sent");
+  if (!user_agrees("Go on with this list?"))
+    return fail(Errc::bad_argument, "you did not agree, so nothing was sent");
   TRY(const node::StaffTask now, node::task_of_preview(file, list.choices, preview));
   if (now.subject == fingerprint) return ok();
   return fail(Errc::request_conflict, "the file has changed meanwhile, so nothing was sent");

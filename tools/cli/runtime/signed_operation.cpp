@@ -55,7 +55,7 @@ Result<std::optional<nlohmann::json>> send_signed(const Context& context,
     TRY(const node::TransactionOutcome outcome, send_once(client, bytes));
     if (outcome.fate == node::TransactionFate::refused) {
       const auto code = static_cast<Errc>(outcome.error);
-      return fail(code, "the node did not accept the transaction: " + std::string(errc_name(code)));
+      return fail(code, std::string(errc_entry(code).sentence));
     }
     if (outcome.fate == node::TransactionFate::open) continue;
     const std::uint16_t code = outcome.codes.empty() ? std::uint16_t{0} : outcome.codes.front();

@@ -68,7 +68,7 @@ Result<json> send_answer(const Context& context, AnswerOptions& options) {
       std::getline(std::cin, options.in.choice);
     }
     if (!user_agrees("Answer the task on these facts?")) {
-      return fail(Errc::rejected, "nothing was done");
+      return fail(Errc::rejected, "you did not agree, so nothing was done");
     }
     options.accept = v1::answer_of<v1::ShowTask>(task).fingerprint;
   }
