@@ -309,8 +309,8 @@ void print_failure(const ledger::Verification& verification, ledger::Language la
   fmt::print("NOT VERIFIED\n");
 }
 
-void print_table(const ledger::EvidenceReport& report, const VerifyOptions& options,
-                 ledger::Language language) {
+void print_evidence_rows(const ledger::EvidenceReport& report, const VerifyOptions& options,
+                         ledger::Language language) {
   const auto rows = report.rows();
   if (rows.empty()) return;
   std::vector<input::Table::Column> columns;
@@ -330,7 +330,7 @@ void print_table(const ledger::EvidenceReport& report, const VerifyOptions& opti
 void print_report(const ledger::EvidenceReport& report, const VerifyOptions& options,
                   ledger::Language language, bool is_resaved) {
   for (const std::string& line : report.summary()) fmt::print("{}\n", input::printable(line));
-  print_table(report, options, language);
+  print_evidence_rows(report, options, language);
   if (options.facts) {
     for (const auto& facts : report.facts()) {
       fmt::print("\n");
