@@ -1,14 +1,24 @@
 // How many pseudonyms each institution asked this key holder for, and wrong answers.
 #include <fmt/format.h>
 
+#include <CLI/CLI.hpp>
+
 #include "cli/audit/audit_query.h"
-#include "cli/runtime/route_command.h"
-#include "node/audit/api/counts_api.h"
+#include "cli/runtime/commands.h"
 
 namespace baolian::cli {
 namespace {
 
 using nlohmann::json;
+
+Result<json> ask_pseudonyms(Context& context, const std::string& month) {
+  if (month.find_first_not_of("0123456789-") != std::string::npos) {
+    return fail(Errc::bad_argument, "--month takes a month such as 2027-03");
+  }
+  TRY(ApiClient client, context.connect());
+  return client.request_json("GET",
+                             "/v1/audit/pseudonyms" + (month.empty() ? "" : "?month=" + month));
+}
 
 void print_question_counts(const json& answer) {
   print_table(answer, "questions",
@@ -59,13 +69,14 @@ void print_pseudonyms(const json& answer) {
 }  // namespace
 
 void add_pseudonyms_command(CLI::App& group, Context& context) {
-  add_command<v1::AuditPseudonyms>(
-      group, context,
-      {"pseudonyms", "How many pseudonyms each institution asked this key holder for",
-       "A key holder sees counts, never a number or a pseudonym. An institution that asks for far\n"
-       "more persons than it serves may be trying numbers.\n\n"
-       "Example:\n  baolian audit pseudonyms --month 2027-03"},
-      print_pseudonyms);
+  auto* command = group.add_subcommand(
+      "pseudonyms", "How many pseudonyms each institution asked this key holder for");
+  command->footer(
+      "A key holder sees counts, never a number or a pseudonym. An institution that asks for far\n"
+      "more persons than it serves may be trying numbers.\n\n"
+      "Example:\n  baolian audit pseudonyms --month 2027-03");
+  auto* month = add_action<std::string>(*command, context, ask_pseudonyms, print_pseudonyms);
+  command->add_option("--month", *month, "default: this month");
 }
 
 }  // namespace baolian::cli

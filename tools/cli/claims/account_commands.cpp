@@ -16,7 +16,6 @@
 #include "formats/input/table.h"
 #include "node/audit/api/counts_api.h"
 #include "node/claims/accounts/account_routes.h"
-#include "node/claims/accounts/accounts_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -33,8 +32,14 @@ struct AccountOptions {
   bool is_csv = false;
 };
 
-Result<std::string> account_target(const InstitutionId& other, const std::string& month) {
+Result<std::string> month_query(const std::string& month) {
+  if (month.empty()) return std::string();
   if (!node::read_month(month)) return fail(Errc::bad_argument, "--month is such as 2026-12");
+  return "?month=" + month;
+}
+
+Result<std::string> account_target(const InstitutionId& other, const std::string& month) {
+  TRY(month_query(month.empty() ? "none" : month));
   return "/v1/accounts/" + other.hex() + "/" + month;
 }
 
@@ -248,13 +253,15 @@ std::string csv_amount(const json& fen, const std::string& currency) {
 void add_account_commands(CLI::App& app, Context& context) {
   CLI::App& group = *add_group(app, "account", "Monthly accounts between insurers and hospitals");
 
-  add_command<v1::ListAccounts>(group, context,
-                                {"list",
-                                 "The sums of our accounts, and who pays",
-                                 "Example:\n  baolian account list --month 2026-12",
-                                 {{"--month: such as 2026-12; default: this month, the last one, "
-                                   "and all that are not settled"}}},
-                                print_accounts);
+  CLI::App& list = *group.add_subcommand("list", "The sums of our accounts, and who pays");
+  list.footer("Example:\n  baolian account list --month 2026-12");
+  const auto ask_list = [](Context& asking, const AccountOptions& options) -> Result<json> {
+    TRY(const std::string query, month_query(options.month));
+    return asking.get("/v1/accounts" + query);
+  };
+  list.add_option("--month",
+                  add_action<AccountOptions>(list, context, ask_list, print_accounts)->month,
+                  "default: this month, the last one, and all that are not settled");
 
   CLI::App& one = *group.add_subcommand("show", "The payouts behind the sum of one account");
   one.footer(
