@@ -213,6 +213,7 @@ def repeated_letter(net):
     check(post(net, f"/v1/claims/{claim}/letter", {}, "printer")["letter"] == letters[1], "a program gets a letter")
     mailed = post(net, "/v1/mailings", {"letters": [{"claim": claim, "decision": first["decision"]}]}, "printer")
     check(not mailed["failed"], f"a program mails a letter: {mailed}")
+    check(all(re.search(r"^日期：[\d-]{10} [\d:]{8}\+08:00$", one, re.MULTILINE) for one in letters), f"whole seconds: {letters}")
     check(["以本通知为准" in one for one in letters] == [False, True], f"the later letter replaces the earlier one: {letters}")
 
 
@@ -248,6 +249,8 @@ def test(make, _):
     mailing(net, mixed, paper, two_questions(net, mixed))
     network.wait_for("a look without 'access' has ended", 30, lambda: time.monotonic() > looked + SHORT_LOOK_S)
     paid = report(net, 4, PERSONS[1], [("device", 10000.0, "C")], "closed")
+    names = post(net, f"/v1/claims/{paid}/options", {})["bill"]["diagnosis_names"]
+    check(names == look["bill"]["diagnosis_names"], f"a decided claim keeps the names: {names}")
     one_look(net, drug, look)
     second_signature(net, drug)
     network.wait_for("pages of payments", 30, lambda: paged(net, "/v1/payments?amounts=0&state=posted&limit=1", "payments") == [drug, paid])

@@ -172,7 +172,7 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   TRY(const auto decided, decode<contracts::Decision>(kept.file.decision));
   facts.conclusion = conclusion_of(decided);
   if (decision && decision->settled && kept.file.settlement) {
-    if (decided.engine >= 5) facts.time = ledger::exact_chain_time(source.asked_at, zone);
+    if (decided.engine >= 5) facts.time = ledger::chain_time(source.asked_at, zone);
     facts.money = way_of_money(decided, decision->settled->payee, kept.file.settlement->facts,
                                decision->payload_version);
     if (facts.money == MoneyWay::bank && config_.has_died) {

@@ -344,6 +344,12 @@ void add_staff_facts(const Services& services, const CaseFile& file, v1::ClaimOp
   out.correction = is_case_closed(services, file.id) ? closed : "open";
 }
 
+/// The code map names the diagnoses, and only a case that can be decided comes with it.
+v1::CaseBill bill_with_names(const ApiCall& call, CaseFile file) {
+  if (!file.map) choose_map(call.services, call.node.contents, file);
+  return desk::bill_answer(file);
+}
+
 Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const ApiCall& call,
                                       const v1::ShowOptions::In& in) {
   const Services& services = call.services;
@@ -364,7 +370,7 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
                        .product = desk::terms_answer(
                            policy ? file.product.for_class(policy->premium_class) : file.product),
                        .person_above_fen = file.product.additions.person_above,
-                       .bill = desk::bill_answer(file),
+                       .bill = bill_with_names(call, file),
                        .doubts = doubts_of_look(services, look),
                        .verdicts = look.verdicts,
                        .decisions = earlier_decisions(call, file),
