@@ -5,6 +5,7 @@ import csv
 import itertools
 import json
 import pathlib
+import secrets
 import shutil
 import sqlite3
 import subprocess
@@ -219,6 +220,15 @@ def family_account(scene):
     scene.city.wait("the person learns of the end", lambda: scene.notices("bureau", "policy_ended") == 1)
 
 
+def sent_twice(scene, change, body):
+    """As after a lost answer: the repeat tells all that the first answer told."""
+    body = body | {"request_id": secrets.token_hex(16)}
+    (_, first), (_, again) = (scene.net.post(REGISTRAR, f"/v1/policies/{change}", body) for _ in range(2))
+    told = [{name: one[name] for name in ("policies", "unchanged", "refused", "next") if name in one} for one in (first, again)]
+    check(again.get("repeated") and told[0] == told[1], f"policies/{change}: {first}, then {again}")
+    return again
+
+
 def seven_days(scene):
     scene.days.go_to(date(2026, 12, 29))
     check(scene.policy("end", "--all", "--reason", "unpaid")["policies"] == [], "on the seventh day all may still pay")
@@ -227,10 +237,16 @@ def seven_days(scene):
     scene.policy("received", scene.file("2026年度保费", "身份证号,实缴金额", f"{scene.early},100.00"))
     scene.expect(scene.waiting[0], state="active", **{"from": "2026-12-30"})
     scene.days.go_to(date(2026, 12, 31))
-    answer = scene.policy("received", scene.file(scene.early, scene.late, scene.person(), "99999919"), fine=(1,))
-    check((answer["policies"], answer["unchanged"], [one["line"] for one in answer["refused"]]) == (scene.waiting[1:], 1, [3, 4]), f"{answer}")
+    lines = [scene.early, scene.late, scene.person(), "99999919"]
+    answer = sent_twice(scene, "received", {"lines": [{"person": {"value": one}} for one in lines]})
+    check((answer["policies"], answer["unchanged"], [one["index"] for one in answer["refused"]]) == (scene.waiting[1:], 1, [2, 3]), f"{answer}")
+    answer = scene.policy("received", scene.file(*lines), fine=(1,))
+    check((answer["policies"], answer["unchanged"], [one["line"] for one in answer["refused"]]) == ([], 2, [3, 4]), f"{answer}")
     scene.expect(scene.waiting[1], state="active", **{"from": "2027-01-01"})
-    check(set(scene.policy("end", "--all", "--reason", "unpaid")["policies"]) == set(scene.unpaid), "the others never began")
+    answer = sent_twice(scene, "end", {"reason": "unpaid", "lines": [{"policy": one} for one in (scene.unpaid[0], scene.waiting[0])]})
+    check((answer["policies"], [one["index"] for one in answer["refused"]]) == (scene.unpaid[:1], [1]), f"a paid policy stays: {answer}")
+    answer = sent_twice(scene, "end", {"reason": "unpaid", "all": True})
+    check(set(answer["policies"]) == set(scene.unpaid[1:]) and answer["next"] is None, f"the others never began: {answer}")
     scene.expect(scene.unpaid[0], state="lapsed")
     scene.days.go_to(date(2027, 1, 1))
     scene.report(scene.late, "2027-01-01", "812.37")

@@ -204,8 +204,10 @@ Result<bool> judge_end(const Services& services, const EndRequest& end, const Po
 }
 
 /// The next page of all policies whose time to pay or to consent is over. Sets `next`.
+/// The page of a repeated request has the policies of `before`, so it ends where it did then.
 Result<PolicyChoice> choose_overdue(const ApiCall& call, const v1::EndPolicies::In& in,
-                                    const EndRequest& end, std::optional<std::string>& next) {
+                                    const EndRequest& end, const std::optional<v1::Changed>& before,
+                                    std::optional<std::string>& next) {
   const Services& services = call.services;
   TRY(const ProductId product, v1::id_or_zeros<ProductId>(in.product, "product"));
   Bytes from;
@@ -221,8 +223,10 @@ Result<PolicyChoice> choose_overdue(const ApiCall& call, const v1::EndPolicies::
     const auto id = contracts::keys::last_id<PolicyId>(row.key);
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy || (!product.is_zero() && policy->product != product)) continue;
-    if (const auto fits = judge_end(services, end, id, *policy); !fits || !*fits) continue;
-    if (end.reason == EndReason::unpaid) {
+    const Result<bool> fits = before ? Result<bool>(std::ranges::contains(before->policies, id))
+                                     : judge_end(services, end, id, *policy);
+    if (!fits || !*fits) continue;
+    if (!before && end.reason == EndReason::unpaid) {
       TRY(const auto refusal, services.store.get(kPremiumRefusals, id));
       if (!refusal || api::civil_today(services) <= refusal->pay_by()) continue;
     }
@@ -295,18 +299,26 @@ Result<v1::EndPolicies::Out> end_policies_early(const ApiCall& call,
   TRY(require_policy_life(call.services));
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const auto before, changed_before(call, id));
-  if (before) return end_answer(*before);
-  TRY(const EndRequest end, read_end(call, in));
+  const Result<EndRequest> read = read_end(call, in);
+  // A day that the first request could name may be too long ago now.
+  if (before && !read) return end_answer(*before);
+  TRY(const EndRequest end, read);
   const auto judge = [&](const PolicyId& policy, const contracts::PolicyState& state) {
     return judge_end(call.services, end, policy, state);
   };
   PolicySelection named{.product = in.product.value_or("")};
   if (in.lines) named.lines = *in.lines;
   v1::NextEnds page;
-  TRY(PolicyChoice choice,
-      end.takes_all ? choose_overdue(call, in, end, page.next)
-                    : choose_policies(call, named, kEndLinesMax, /*takes_several=*/true, judge,
-                                      /*takes_person=*/end.is_about_death()));
+  TRY(PolicyChoice choice, end.takes_all
+                               ? choose_overdue(call, in, end, before, page.next)
+                               : choose_policies(call, named, kEndLinesMax, /*takes_several=*/true,
+                                                 judge_as_before(before, judge),
+                                                 /*takes_person=*/end.is_about_death()));
+  if (before) {
+    v1::EndPolicies::Out out = end_answer(repeated_change(*before, std::move(choice)));
+    if (end.takes_all) out.page = std::move(page);
+    return out;
+  }
   if (end.officer_signs) {
     TRY(refuse_without_forms(call.services, choice));
   }

@@ -224,6 +224,26 @@ Result<std::optional<v1::Changed>> changed_before(const ApiCall& call, const Req
   return std::make_optional(std::move(out));
 }
 
+JudgePolicy judge_as_before(const std::optional<v1::Changed>& before, JudgePolicy judge) {
+  if (!before) return judge;
+  return [changed = before->policies, judge = std::move(judge)](
+             const PolicyId& id, const contracts::PolicyState& state) -> Result<bool> {
+    if (std::ranges::contains(changed, id)) return true;
+    return judge(id, state);
+  };
+}
+
+v1::Changed repeated_change(v1::Changed before, PolicyChoice choice) {
+  for (const ChosenPolicy& one : choice.policies) {
+    if (std::ranges::contains(before.policies, one.id)) continue;
+    choice.refuse(one.index,
+                  api::bad_body("the first request left this line out; send the line again"));
+  }
+  before.unchanged = choice.unchanged;
+  before.refused = std::move(choice.refused);
+  return before;
+}
+
 Result<v1::Changed> write_change(const ApiCall& call, const std::string& command,
                                  const ledger::Operation& operation, const PolicyChoice& choice) {
   const Stopwatch watch;

@@ -55,8 +55,12 @@ Result<void> refuse_without_forms(const Services& services, PolicyChoice& choice
 
 /// The answer while nothing is written.
 v1::Changed unwritten_change(const PolicyChoice& choice);
-/// The answer if this request id was used before.
+/// What the chain knows of the answer, if this request id was used before.
 Result<std::optional<v1::Changed>> changed_before(const ApiCall& call, const RequestId& id);
+/// The chain does not know which lines were left out. So a repeated request chooses again, with a
+/// judge that takes what the first one has changed, and answers with repeated_change().
+JudgePolicy judge_as_before(const std::optional<v1::Changed>& before, JudgePolicy judge);
+v1::Changed repeated_change(v1::Changed before, PolicyChoice choice);
 /// Sends the operation and notes it in the staff log under the name of its command.
 Result<v1::Changed> write_change(const ApiCall& call, const std::string& command,
                                  const ledger::Operation& operation, const PolicyChoice& choice);

@@ -49,7 +49,6 @@ Result<v1::ReceivePremiums::Out> receive_premiums(const ApiCall& call,
   TRY(require_policy_life(call.services));
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const auto before, changed_before(call, id));
-  if (before) return *before;
   const std::uint32_t today = api::civil_today(call.services);
   const auto judge = [&](const PolicyId&, const contracts::PolicyState& policy) -> Result<bool> {
     if (!policy.holds_its_days()) return api::bad_body("the policy has ended; enrol again");
@@ -64,8 +63,9 @@ Result<v1::ReceivePremiums::Out> receive_premiums(const ApiCall& call,
   };
   TRY(PolicyChoice choice,
       choose_policies(call, {in.product.value_or(""), named_in(in.lines), in.period},
-                      kReceivedLinesMax, /*takes_several=*/false, judge));
+                      kReceivedLinesMax, /*takes_several=*/false, judge_as_before(before, judge)));
   TRY(refuse_other_amounts(call, in.lines, choice));
+  if (before) return repeated_change(*before, std::move(choice));
   if (choice.policies.empty()) return unwritten_change(choice);
   contracts::PoliciesPremium content{
       {}, call.services.self, contracts::PremiumAnswer::received, {}};
