@@ -1,4 +1,5 @@
 /// The sentences for reasons, and the format of amounts.
+#include <algorithm>
 #include <array>
 
 #include "contracts/adjudication/explain.h"
@@ -201,13 +202,25 @@ std::string subject_text(const Product& product, const ClaimPayload& payload,
 
 }  // namespace
 
-std::string said_by_person(const std::optional<Ruling>& ruling, const ClaimPayload& payload) {
+std::string said_by_person(const Product& product, const ClaimPayload& payload,
+                           const std::optional<Ruling>& ruling, Language language) {
   if (!ruling) return "";
+  const bool is_chinese = language == Language::zh;
   std::string out = ruling->reason;
   for (const RefusedItem& refused : ruling->entries.refused_items) {
-    const std::string name = refused.item < payload.items.size() ? payload.items[refused.item].name
-                                                                 : std::to_string(refused.item);
-    out += "; " + name + ": " + refused.reason;
+    const auto ends_with = [&](std::string_view mark) { return out.ends_with(mark); };
+    if (!out.empty() &&
+        std::ranges::none_of(std::array{".", "!", "?", "。", "！", "？"}, ends_with))
+      out += is_chinese ? "。" : ".";
+    if (!out.empty() && !is_chinese) out += ' ';
+    out += filled(is_chinese ? "第 {} 项" : "Item {}", {std::to_string(refused.item + 1)});
+    // The items of a supplement come after those of the bill.
+    if (refused.item < payload.items.size()) {
+      const Item& item = payload.items[refused.item];
+      const std::string sum = item.amount ? money_text(product, *item.amount, language) : "-";
+      out += filled(is_chinese ? "（{}，{}）" : " ({}, {})", {item.name, sum});
+    }
+    out += (is_chinese ? "：" : ": ") + refused.reason;
   }
   return out;
 }

@@ -24,6 +24,11 @@ inline constexpr Words kReviewWords{
 /// Engine 5: the lines about cause, grant, set-off, paid amount and overpayment.
 std::string money_lines(const Product& product, const Decision& decision, Language language);
 
+/// The text that a person wrote for the claimant: the reasons of the ruling and of each refused
+/// item, with its line and amount. Empty without a ruling.
+std::string said_by_person(const Product& product, const ClaimPayload& payload,
+                           const std::optional<Ruling>& ruling, Language language);
+
 /// Replaces each "{}" of the pattern by the next value. Control characters in values become spaces.
 std::string filled(std::string_view pattern, std::initializer_list<std::string> values);
 

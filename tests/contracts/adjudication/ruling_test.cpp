@@ -2,6 +2,7 @@
 #include "contracts/adjudication/bills.h"
 #include "contracts/adjudication/decision.h"
 #include "contracts/adjudication/explain.h"
+#include "contracts/adjudication/explain_words.h"
 #include "support/catch.h"
 
 using namespace baolian;
@@ -117,8 +118,13 @@ TEST_CASE("ruling: a refused item is not paid, and what was returned of it neith
   CHECK(error_of(accepted(one, {.refused_items = {{1, "x"}, {2, "x"}}})).empty());
   CHECK(error_of(accepted(one, {.refused_items = {{2, "x"}}})).find("returned item") !=
         std::string::npos);
-  const std::string said = said_by_person(refused.ruling, refused.payload);
-  CHECK(said == "已核实; 项目: 重复收费");
+  const std::string said =
+      said_by_person(one.product, refused.payload, refused.ruling, Language::zh);
+  CHECK(said == "已核实。第 2 项（项目，300.00 元）：重复收费");
+  Ruling english = *refused.ruling;
+  english.reason = "The rest is paid.";
+  CHECK(said_by_person(one.product, refused.payload, english, Language::en) ==
+        "The rest is paid. Item 2 (项目, 300.00 CNY): 重复收费");
   CHECK(explain(one.product, one.payload, decision, Language::zh, said).find("重复收费") !=
         std::string::npos);
 }

@@ -7,6 +7,7 @@
 #include "claims/diagnosis_choice.h"
 #include "claims/owed_letter.h"
 #include "contracts/adjudication/explain.h"
+#include "contracts/adjudication/explain_words.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
@@ -216,9 +217,10 @@ std::pair<std::string, std::string> explanations(const Services& services, const
     if (state && !state->settled)
       paid_before += services.openings.payout(state->decision).value_or(0);
   }
-  const std::string reason = contracts::said_by_person(
-      claims::with_named_diagnoses(file.input({}, {}, ruling)), file.payload);
+  const auto named = claims::with_named_diagnoses(file.input({}, {}, ruling));
   const auto explain = [&](contracts::Language language) {
+    const std::string reason =
+        contracts::said_by_person(file.product, file.payload, named, language);
     return contracts::explain(file.product, file.payload, decision, language, reason, paid_before);
   };
   return {explain(contracts::Language::zh), explain(contracts::Language::en)};
