@@ -100,6 +100,8 @@ struct MyClaims {
       (std::string, operation, "name of its kind"));
   RECORD(Row,
       (Inline<LetterState>, state, ""),
+      (std::string, product_name, "empty if this node lacks the terms"),
+      (std::string, product_name_en, "in English"),
       (Omitted<std::string>, reporter_name, "the hospital, unless the claim is in doubt"),
       (Omitted<TimeMs>, filed_ms, "when it was filed, unless it is in doubt"),
       (bool, in_doubt, "the stay may be another person's"),

@@ -6,6 +6,7 @@
 #include "core/clock.h"
 #include "node/audit/key_rows.h"
 #include "node/audit/person_accesses.h"
+#include "node/claims/common/public_contents.h"
 #include "node/claims/insurer/desk/letter_routes.h"
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/interfaces/phone/my_api.h"
@@ -241,6 +242,12 @@ Result<v1::MyClaims::Out> my_claims(Phones& phones, LetterCounter& letters, cons
   for (const auto& [id, claim, is_in_doubt] : claims) {
     v1::MyClaims::Row row{
         .state = letter_state(services, id, claim), .in_doubt = is_in_doubt, .letter_here = true};
+    const auto terms =
+        contracts::find_product(services.state(), claim.product, claim.product_version);
+    if (const auto product = call.node.contents.product(terms ? terms->content : Hash{})) {
+      row.product_name = product->name.zh;
+      row.product_name_en = product->name.en;
+    }
     for (const std::uint16_t number : decisions_before(services.state(), id, claim.next_decision)) {
       if (!is_outdated(services.state(), id, number)) row.decisions.push_back(number);
     }

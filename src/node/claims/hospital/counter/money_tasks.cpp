@@ -1,5 +1,6 @@
 #include "node/claims/hospital/counter/money_tasks.h"
 
+#include "claims/claim_rows.h"
 #include "contracts/events.h"
 #include "core/clock.h"
 #include "node/claims/common/stays_since.h"
@@ -202,6 +203,14 @@ void MoneyTasks::on_event(const ledger::Event& event) const {
     if (!claim || claim->reporter != services_.self) return;
     const auto row = contracts::find_decision(services_.state(), decided->claim, decided->number);
     if (row && row->settled && row->settled->payee == contracts::PayeeKind::institution)
+      watch_stay(services_, claim->encounter);
+  }
+  // A payout that goes back to adjusters can change.
+  for (const ClaimId& id : claims::claims_of(services_.state(), event)) {
+    const auto claim = contracts::find_claim(services_.state(), id);
+    if (claim && claim->reporter == services_.self &&
+        claim->phase == contracts::ClaimPhase::in_review &&
+        contracts::find_payout(services_.state(), id))
       watch_stay(services_, claim->encounter);
   }
 }
