@@ -2,17 +2,9 @@
 
 import { pause } from './clock';
 import type { Call, Send } from './http';
-import { defineWords } from './language';
-import { asProblem, badInput, type Problem } from './problem';
+import { asProblem, type Problem } from './problem';
 
 export const REPEAT_MS = 1000;
-
-const words = defineWords({
-  tokenLost: [
-    '令牌已生成，但节点的应答丢失，且令牌不能再次显示。请停用该令牌，再另建一个。',
-    'The token was made, but the answer was lost, and the node shows a token only once. End it, and make another one.',
-  ],
-});
 
 /** These POSTs change nothing but the record of accesses. Every other one is a write. */
 const QUESTIONS = [
@@ -21,11 +13,15 @@ const QUESTIONS = [
   /^\/v1\/claims\/[^/]+\/recompute$/,
   /^\/v1\/my\/(keys$|claims\/|consents\/|policies\/)/,
 ];
-/** A repeat of these lacks a part of the first answer: a record's content, or the refused lines. A new request does no harm. */
-const ASKED_ANEW = /^\/v1\/(records\/[^/]+\/(read|request)|policies\/received)$/;
+/** A repeat of these lacks the record's content. A new request does no harm. */
+const ASKED_ANEW = /^\/v1\/records\/[^/]+\/(read|request)$/;
 
-export const isWrite = ({ method, target, body }: Call) =>
-  method === 'POST' && !(body as { check?: boolean })?.check && !QUESTIONS.some((one) => one.test(target.split('?')[0] ?? ''));
+export function isWrite({ method, target, body }: Call) {
+  const [path = '', query] = target.split('?');
+  if (method !== 'POST' || (body as { check?: boolean })?.check) return false;
+  // The check of an access log can also send the lines that the node lacks.
+  return new URLSearchParams(query).has('send') || !QUESTIONS.some((one) => one.test(path));
+}
 
 export const randomHex = (bytes: number) =>
   Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -40,7 +36,6 @@ function isIncomplete({ target }: Call, text: string) {
 
 /** The node refuses a repeat also if the first request has succeeded, on the routes that keep no outcome. */
 async function askAfterRefusal(call: Call, refusal: Problem): Promise<string> {
-  if (call.target === '/v1/tokens' && refusal.code === 'already_exists') throw badInput(words.tokenLost);
   const found = await call.findOutcome?.();
   if (!found) throw refusal;
   return JSON.stringify(found);

@@ -49,7 +49,7 @@ export const words = defineWords({
   asOf: (time: string) => [`数据截至 ${time}。`, `Data as of ${time}.`],
   signIn: ['登录', 'Sign in'],
   signingIn: ['正在登录…', 'Signing in…'],
-  account: ['账号', 'Member'],
+  account: ['账号', 'User'],
   passphrase: ['密码', 'Passphrase'],
   selectFile: ['选择登录文件，或拖到此处', 'Select your login file, or drop it here'],
   otherFile: ['使用其他登录文件', 'Use another login file'],

@@ -3,10 +3,10 @@
 import { defineWords } from '../core/language';
 
 export const factWords = defineWords({
-  fault: ['问题', 'Fault'],
-  faults: ['问题', 'Faults'],
+  fault: ['问题', 'Validation error'],
+  faults: ['问题', 'Validation errors'],
   error: ['错误', 'Error'],
-  doubt: ['疑点', 'Doubt'],
+  doubt: ['疑点', 'Warning'],
   cause: ['原因', 'Cause'],
   reason: ['原因', 'Reason'],
   state: ['状态', 'State'],
@@ -26,7 +26,7 @@ export const factWords = defineWords({
   stay: ['住院号', 'Stay'],
   stays: ['就诊数', 'Stays'],
 
-  open: ['基金支付后的金额', 'Open after public funds'],
+  open: ['个人负担金额', "Patient's share before insurance"],
   paid: ['已付', 'Paid so far'],
   due: ['应收（负数为应退）', 'Due; minus: to pay back'],
   due_total: ['应付总额', 'Due in all'],
@@ -63,7 +63,7 @@ export const factWords = defineWords({
   died_by: ['身故日期不晚于', 'Died on or before'],
   stated_by_claim: ['载明身故的理赔', 'Stated by the bill of claim'],
   source: ['信息来源', 'Source'],
-  granted: ['应赔金额', 'Granted'],
+  granted: ['应赔金额', 'Approved'],
   unpaid: ['尚未支付', 'Not paid yet'],
   next: ['下一步', 'Next'],
   bureau: ['医保局', 'Bureau'],
@@ -135,7 +135,7 @@ export const valueWords = defineWords({
   draft: ['待结算', 'waits for a clerk'],
   waiting: ['未上报', 'not reported'],
 
-  no_entry: ['患者已离院或账单已减少，但未登记收款', 'The patient left or the bill fell, and no payment is recorded'],
+  no_entry: ['患者已离院或账单已减少，但未登记收款', 'The patient checked out or the bill fell, and no payment is recorded'],
   not_booked: ['患者可能已经付款，但金额未登记', 'The patient may have paid, and the amount is not recorded'],
   not_answered: ['结算时未能给出应收金额', 'The settlement did not answer what is due'],
   cancelled_settlement: [
@@ -161,7 +161,7 @@ export const valueWords = defineWords({
 
 export const orderHoldWords = defineWords({
   bill_corrected: ['账单已更正，等待重新核定', 'The bill was corrected and is not decided again yet'],
-  money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the case'],
+  money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the task'],
   payee_dead: ['收款人已身故，请指定继承人为收款人', 'The payee has died; name the heir as payee'],
   payee_minor: ['收款人未满 18 岁，请指定监护人为收款人', 'The payee is under 18; name the guardian as payee'],
   payee_changed: ['收款人已变更', 'Another payee was named'],
@@ -169,8 +169,8 @@ export const orderHoldWords = defineWords({
   returned: ['汇款被退回，确认后重新付款', 'The transfer came back; staff decide when to send it again'],
   no_bank: ['尚未接入银行', 'No bank is connected'],
   task: ['有待办尚未办结', 'A task is open'],
-  overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
-  possible_death: ['被保险人可能已身故，请在待办中核实', 'The insured person may have died; see the case'],
+  overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the task'],
+  possible_death: ['被保险人可能已身故，请在待办中核实', 'The insured person may have died; see the task'],
   unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
 });
 
@@ -197,7 +197,7 @@ export const yearHoldWords = defineWords({
   ],
   bill_destroyed: [
     '有一笔理赔的账单已销毁，其核定金额与本年度重算结果不符，差额可能在其他理赔中抵扣，自动核定已暂停。核实后重新核定本年度即可恢复。',
-    'The year gives another grant to a claim whose bill is destroyed, and other claims could set off the difference. Automatic decisions have stopped until you recompute the year.',
+    'The year gives another approved benefit to a claim whose bill is destroyed, and other claims could set off the difference. Automatic decisions have stopped until you recompute the year.',
   ],
   sums_carried_over: [
     '后一张保单录有期初累计，重新核定只计入超出原保单当前累计的部分，自动核定已暂停。核实后重新核定本年度即可恢复。',

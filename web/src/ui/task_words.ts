@@ -26,7 +26,7 @@ export const todoWords = defineWords({
 
 export const kindWords = defineWords({
   order_unknown: ['无法确定哪份账单最新', 'Which bill is the newest?'],
-  bill_faults: ['账单有疑点', 'The bill has faults'],
+  bill_faults: ['账单有疑点', 'The bill has validation errors'],
   check_bill: ['账单待核对', 'The bill needs a check'],
   draft_waits: ['账单超过 14 天未结算', 'A bill has waited for 14 days'],
   unreadable: ['文件无法读取', 'A file cannot be read'],
@@ -35,12 +35,12 @@ export const kindWords = defineWords({
   money_due: ['费用未结清', 'Money is due'],
   receipt: ['请核对收退款金额', 'Check this amount'],
   export_rejected: ['参保地未受理账单', 'The home region has not taken the bill'],
-  faults_at_home: ['参保地认为账单有疑点', 'The home region has found faults'],
+  faults_at_home: ['参保地认为账单有疑点', 'The home region has found validation errors'],
 
   decision: ['待审核', 'Decide'],
   review_requested: ['被保险人申请复核', 'The person asked for a review'],
   staff_only: ['被保险人只授权人工查阅', 'Only staff may read the bill'],
-  bill_doubted: ['医院正在核对账单', 'The hospital doubts its bill'],
+  bill_doubted: ['医院正在核对账单', 'The hospital is checking its bill'],
   held_year: ['保单年度暂停自动核定', 'The policy year is held'],
   bill_corrected: ['医院更正了已核定的账单', 'A decided bill was corrected'],
   money_kept: ['多付款未退回', 'Overpayment not returned'],
@@ -59,7 +59,7 @@ export const kindWords = defineWords({
   own_stay: ['本院住院，本机构承保', 'Own stay under own policy'],
   similar_repayment: ['这笔退款可能已登记', 'This money may be booked already'],
   recompute_held_year: ['该保单年度已暂停核定', 'This policy year is held'],
-  doubted_decision: ['该理赔存在疑点', 'This claim has doubts'],
+  doubted_decision: ['该理赔存在疑点', 'This claim has referral reasons'],
 
   payment_failing: ['多次付款未成功', 'An order keeps failing'],
   reference_booked: ['该银行流水号已登记', 'This reference is booked already'],
@@ -72,7 +72,7 @@ export const kindWords = defineWords({
   death_change: ['与身故登记不一致', 'The register of deaths says otherwise'],
 
   recovering: ['节点恢复后补录', 'Enter what the restore has lost'],
-  lab_doubts: ['结算文件有疑点', 'The file of bills has doubts'],
+  lab_doubts: ['结算文件有疑点', 'The file of bills has warnings'],
   list_preview: ['名单中有未识别的内容', 'The list has something that is not known'],
 });
 
@@ -124,7 +124,7 @@ export const kindAdvice = defineWords({
   bill_corrected: CLAIM_PAGE,
   staff_only: [
     '被保险人未授权程序查阅账单，须由理赔员接手审核。',
-    'The consent lets no program read the bill. An adjuster takes the claim over.',
+    'The consent allows no automatic access to the bill. An adjuster takes the claim over.',
   ],
   bill_doubted: [
     '医院核对完账单之前不会会签。可以等待；如在链上发起会签请求，医院逾期未答复时由监管机构代签。',
@@ -137,11 +137,11 @@ export const kindAdvice = defineWords({
   held_year: ['请先核实下列原因，再重新核定本年度。', 'Check the reasons below, then recompute the year.'],
   overpayment: [
     '本保单年度的实付金额超过应赔金额。本年度以后的赔款会自动抵扣，也可请被保险人退回；结清后本待办自动结束。如不再催收，可直接办结，以后的赔款仍会抵扣。',
-    'This policy year has paid more than it grants. Later bills of the year set that off, or the person returns it; the case then ends by itself. Close it if you will not ask for the money. Later bills still set it off.',
+    'This policy year has paid more than its approved benefits. Later bills of the year set that off, or the person returns it; the task then ends by itself. Close it if you will not ask for the money. Later bills still set it off.',
   ],
   year_differs: [
     '按本保单年度现有的全部账单重新计算，应赔金额与已赔金额不符。多付的部分会由以后的账单抵扣。结案即视为差额已线下结清，并计入已赔金额。追回多付款之前，请告知顺序在后的保险公司。',
-    'The terms give another sum for the current bills of this policy year. Later bills set off an excess. The difference of a closed case counts as settled outside the network. Tell later payers before you collect an excess.',
+    'The terms give another sum for the current bills of this policy year. Later bills set off an excess. The difference of a closed task counts as settled outside the network. Tell later payers before you collect an excess.',
   ],
   decided_late: [
     '赔付顺序在后的保险公司已先行核定，未扣除本公司应赔的部分。请与该公司线下结算。',
@@ -195,7 +195,7 @@ export const kindAdvice = defineWords({
     '重新核定可能导致重复收付。请先核实下列原因。',
     'A recomputation could pay or collect money twice. Check the reasons first.',
   ],
-  doubted_decision: ['签字前请核实下列疑点。', 'Check these doubts before you sign.'],
+  doubted_decision: ['签字前请核实下列疑点。', 'Check these referral reasons before you sign.'],
 
   payment_failing: [
     '银行多次拒付或未答复，节点会继续重试。请向银行核实并登记结果，必要时变更收款人。改为线下支付前，须请银行撤销原指令。',
@@ -234,7 +234,7 @@ export const kindAdvice = defineWords({
   ],
   lab_doubts: [
     '这些疑点可能使统计结果有误，答复发出后不能撤回。请逐项核实。',
-    'These doubts can make the table wrong, and an answer cannot be taken back. Check each.',
+    'The causes of these warnings can make the table wrong, and an answer cannot be taken back. Check each.',
   ],
   list_preview: [
     '未读取的列可能改变名单的含义。请核对其内容。',
@@ -264,11 +264,11 @@ export const choiceWords = defineWords({
   accept: ['已核实，继续办理', 'I have checked it: go on'],
   discard: ['作废未上报的账单', 'Discard what is not reported'],
   ask: ['在链上请求会签', 'Ask on the chain'],
-  close: ['办结', 'Close the case'],
+  close: ['办结', 'Close the task'],
   pay_in_full: ['办结，暂停的付款照付', 'Close, and pay held orders in full'],
   same_person: ['确为同一人', 'It is the same person'],
   send_again: ['重新付款', 'Send it again'],
-  grant_stands: ['维持赔付决定', 'The grant stands'],
+  grant_stands: ['维持赔付决定', 'The approved benefit stands'],
   alive: ['被保险人健在，照常付款', 'The person is alive: pay as usual'],
   enter: ['按此登记', 'Enter it'],
   reject: ['不予登记', 'Keep the register as it is'],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { check, expectError, net, newPage, PHONE, press, saveBy, see, signIn, story } from '../harness';
+import { check, expectError, lossyStory, net, newPage, PHONE, press, saveBy, see, signIn, story } from '../harness';
 
 const OFFICER = 'hospital-a-registrar';
 
@@ -16,7 +16,7 @@ async function sendBrokenLog(page: Page, time: string, person: string) {
   assert.equal(readFileSync(await saved.path(), 'utf8'), `\uFEFFtime,reader,person,action\n${broken}`);
 }
 
-story('a compliance officer uploads a log, and searches it by person and by employee', async () => {
+lossyStory('a compliance officer uploads a log, and searches it by person and by employee', async () => {
   const [person, other] = [net.newPerson(), net.newPerson()];
   const time = new Date(Date.now() - 60_000).toISOString();
   const lines = [`${time},D71,${person},R`, `${time},D72,${person},U`, `${time},D71,${other},U`];
@@ -25,9 +25,17 @@ story('a compliance officer uploads a log, and searches it by person and by empl
   await press(page, 'Connect a system');
   await page.getByRole('textbox', { name: 'System' }).fill('pacs');
   await page.getByLabel('Send a log').setInputFiles(`${net.root}/pacs.csv`);
-  await see(page, '3 new accesses');
+  await see(page, 'the node has 3 accesses of it');
   await press(page, 'Report now');
   await see(page, 'The report is on the chain');
+  await page.keyboard.press('Escape');
+  const third = `${time},D73,${net.newPerson()},R`;
+  writeFileSync(`${net.root}/export.csv`, ['time,reader,person,action', ...lines, third].join('\n'));
+  await press(page, /^pacs$/);
+  await page.getByLabel('Check an export').setInputFiles(`${net.root}/export.csv`);
+  await see(page, '1 not reported');
+  await press(page, 'Send these lines');
+  await see(page, 'The lines are sent. 4 accesses compared: 0 still missing');
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: 'Audit search' }).click();

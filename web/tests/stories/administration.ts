@@ -1,14 +1,28 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, newPage, press, saveBy, see, setting, signIn, story, submitLogin } from '../harness';
+import { readFileSync, writeFileSync } from 'node:fs';
+import {
+  check,
+  expectError,
+  type Json,
+  lossyStory,
+  net,
+  newPage,
+  press,
+  saveBy,
+  see,
+  setting,
+  signIn,
+  submitLogin,
+  waitFor,
+} from '../harness';
 
 const SECURITY = 'hospital-a-security';
 
-story('an administrator sees that a backup is missing, and then that it was made', async () => {
+lossyStory('an administrator sees that a backup is missing, and then that it was made', async () => {
   const page = await signIn('hospital-a-system', '#/node');
   await see(page, 'No backup is known');
   await net.cli(SECURITY, 'backup', '--config', `${setting.directory}/nodes/hospital-a/node.toml`, '--to', `${net.root}/backups`);
-  await page.getByRole('link', { name: 'Members' }).click();
+  await page.getByRole('link', { name: 'Users' }).click();
   await see(page, 'Valid until');
   await page.goBack();
   await see(page, 'Not checked');
@@ -21,7 +35,7 @@ story('an administrator sees that a backup is missing, and then that it was made
 
   const contradictions = [{ validator: 2, key: 'ab'.repeat(32), first: { signature: '01' }, second: { signature: '02' } }];
   await page.route('**/v1/contradictions', (route) => route.fulfill({ json: { contradictions } }));
-  await page.getByRole('link', { name: 'Members' }).click();
+  await page.getByRole('link', { name: 'Users' }).click();
   await see(page, 'Valid until');
   await page.goBack();
   await see(page, 'Validator 2 (key abababab) signed two conflicting messages. Save the report');
@@ -46,7 +60,7 @@ story('an administrator sees that a backup is missing, and then that it was made
   await see(page, '第40医院');
 });
 
-story('administrators propose, read the warning, vote and withdraw', async () => {
+lossyStory('administrators propose, read the warning, vote and withdraw', async () => {
   const page = await signIn('insurer-a-security', '#/votes');
   await press(page, 'New proposal');
   const form = page.getByRole('dialog');
@@ -100,7 +114,7 @@ story('administrators propose, read the warning, vote and withdraw', async () =>
   assert.deepEqual([approvals.length, rejections.length, outcome], [2, 1, 'withdrawn']);
 });
 
-story('an administrator enrols a member, replaces its keys and suspends it', async () => {
+lossyStory('an administrator enrols a member, replaces its keys and suspends it', async () => {
   const files = `${setting.directory}/profiles/hospital-a-ward`;
   const { member, request, profile } = await net.cli(SECURITY, 'member', 'new', files, '--role', 'clinician');
   const onChain = async () => (await net.get(SECURITY, '/v1/members')).members.find((one: Json) => one.member === member);
@@ -111,7 +125,7 @@ story('an administrator enrols a member, replaces its keys and suspends it', asy
   await open(request);
   await page.getByRole('dialog').getByLabel('Name').fill('骨科病区');
   await press(page, 'Sign: enrol');
-  await see(page, 'The member can sign in now');
+  await see(page, 'The user can sign in now');
   await check(page, 'members');
   await net.cli('hospital-a-ward', 'member', 'new-keys', '--request', `${files}.keys.json`);
   await open(`${files}.keys.json`);
@@ -123,10 +137,10 @@ story('an administrator enrols a member, replaces its keys and suspends it', asy
   await press(page, 'Close');
   for (const [row, outcome] of [
     ['security administrator', 'This is the last security'],
-    ['骨科病区', 'The member is suspended'],
+    ['骨科病区', 'The user is suspended'],
   ] as const) {
     await page.getByRole('row', { name: row }).click();
-    await page.getByLabel('End this membership').check();
+    await page.getByLabel('Suspend this user').check();
     await press(page, 'Sign: suspend');
     await see(page, outcome);
     await page.keyboard.press('Escape');
@@ -134,7 +148,7 @@ story('an administrator enrols a member, replaces its keys and suspends it', asy
   assert.ok((await onChain()).valid_to_ms < Date.now() + 60_000);
 });
 
-story('a new employee gets an account without a command', async () => {
+lossyStory('a new employee gets an account without a command', async () => {
   const page = await newPage();
   await page.goto(net.url(SECURITY));
   await press(page, 'New employee');
@@ -153,12 +167,12 @@ story('a new employee gets an account without a command', async () => {
   const office = await signIn(SECURITY, '#/members');
   await office.getByLabel('Open a request file').setInputFiles(request);
   await press(office, 'Sign: enrol');
-  await see(office, 'The member can sign in now');
+  await see(office, 'The user can sign in now');
   await submitLogin(page, login, 'a long passphrase');
   await page.locator('nav.tasks').waitFor();
 });
 
-story('an administrator issues a token for a system and ends it', async () => {
+lossyStory('an administrator issues a token for a system and ends it', async () => {
   const program = ['--role', 'data_officer', '--program', 'HIS 5.2', '--responsible', 'hospital-a-system'];
   const { request } = await net.cli(SECURITY, 'member', 'new', `${net.root}/HIS`, ...program);
   await net.cli(SECURITY, 'member', 'enrol', request);
@@ -170,13 +184,18 @@ story('an administrator issues a token for a system and ends it', async () => {
   await see(page, 'Select at least one job');
   await page.getByLabel('Access log sender').check();
   await check(page, 'token');
+  expectError(page, /409/);
   await press(page, 'Issue the token');
   await see(page, 'shown only now');
+  await see(page, 'the console has ended that token');
+  const shown = await page.locator('.token').innerText();
+  const { tokens } = await net.get(SECURITY, '/v1/tokens');
+  assert.deepEqual(tokens.map((one: Json) => `${one.state} ${shown.includes(one.id)}`).sort(), ['ended false', 'valid true']);
   await press(page, 'Close');
   await press(page, /^End$/);
   await press(page, 'End this token');
-  await see(page, /^ended$/);
-  await page.getByRole('cell', { name: 'Access log sender', exact: true }).waitFor();
+  await page.getByRole('button', { name: /^End$/ }).waitFor({ state: 'detached' });
+  await page.getByRole('cell', { name: 'Access log sender', exact: true }).first().waitFor();
   await check(page, 'systems');
   const [{ routes, networks, state }] = (await net.get(SECURITY, '/v1/tokens')).tokens;
   const sent = ['*', '*/AuditEvent', '*/report', 'patients', 'staff'].map((end) => `POST /v1/accesses/${end}`);
@@ -186,7 +205,7 @@ story('an administrator issues a token for a system and ends it', async () => {
   );
 });
 
-story('a parameter is proposed in its unit, and an older proposal for it says that it is replaced', async () => {
+lossyStory('a parameter is proposed in its unit, and an older proposal for it says that it is replaced', async () => {
   const { parameters } = await net.get(SECURITY, '/v1/governance');
   const { id, value } = parameters.find((one: Json) => one.name === 'insurer_pay_ms');
   const days = value / 86_400_000;
@@ -206,4 +225,24 @@ story('a parameter is proposed in its unit, and an older proposal for it says th
   }
   await page.getByRole('link', { name: /延长付款期限1 replaced/ }).click();
   await see(page, 'it undoes that value');
+});
+
+lossyStory('a clerk takes over the key that a suspended user registered', async () => {
+  const desk = `${setting.directory}/profiles/hospital-a-desk`;
+  const program = ['--role', 'data_officer', '--program', '自助机', '--responsible', 'hospital-a-system'];
+  const { request } = await net.cli(SECURITY, 'member', 'new', desk, ...program);
+  const { member } = await net.cli(SECURITY, 'member', 'enrol', request);
+  writeFileSync(`${net.root}/person.passphrase`, 'a passphrase of the person');
+  const key = [`${net.root}/person.key`, '--key-passphrase-file', `${net.root}/person.passphrase`];
+  await net.cli('hospital-a-doctor', 'consent', 'new-key', ...key);
+  await net.cli('hospital-a-desk', 'consent', 'register-key', '--person', net.newPerson(), '--form', '5', '--person-key', ...key);
+  const page = await signIn('hospital-a-registrar', '#/stays');
+  await net.cli(SECURITY, 'member', 'suspend', member);
+  await waitFor('the stop', async () => (await net.get('hospital-a-registrar', '/v1/person-keys')).keys.length);
+  await page.evaluate("location.hash = '#/person-keys'");
+  await see(page, 'Stopped; registered by');
+  await check(page, 'person-keys');
+  await press(page, /^Take over$/);
+  await press(page, 'Take over all these keys');
+  await see(page, 'No key lacks evidence');
 });

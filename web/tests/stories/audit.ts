@@ -3,7 +3,21 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
-import { check, type Json, net, newPage, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import {
+  check,
+  type Json,
+  lossyStory,
+  net,
+  newPage,
+  type Page,
+  press,
+  saveBy,
+  search,
+  see,
+  signIn,
+  story,
+  waitFor,
+} from '../harness';
 import { assertSaysAsCommand, reportOf } from '../harness/evidence';
 
 const AUDITOR = 'bureau-auditor';
@@ -113,7 +127,7 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   assert.equal(await page.locator('tbody tr').count(), 0);
 });
 
-story('two persons request a bill under an order, and a court verifies the amount', async () => {
+lossyStory('two persons request a bill under an order, and a court verifies the amount', async () => {
   const [{ person, claim }, first, second] = await Promise.all([
     history(),
     signIn(OFFICER, '#/orders'),

@@ -60,7 +60,7 @@ lossyStory('an adjuster finds an overpaid year, books a part, and the next bill 
 
   const third = await paidStay(413, person, 20000);
   await page.evaluate(`location.hash = '#/todo/${third.claim}'`);
-  await page.locator('dl', { hasText: /Granted.*16,000.00.*Set off.*10,000.00.*Paid.*6,000.00/ }).waitFor();
+  await page.locator('dl', { hasText: /Approved.*16,000.00.*Set off.*10,000.00.*Paid.*6,000.00/ }).waitFor();
   await waitFor('the end of the case', async () => (await overpayments()).length === 0);
 });
 
@@ -96,11 +96,11 @@ lossyStory('after a wrong person, a clerk records the refund of each person', as
   await page.getByLabel('Paid by the real patient').fill('20000');
   await page.getByLabel('Paid by the wrongly named person').fill('3000');
   expectError(page, /40[09]|422/);
-  await press(page, 'Record the receipt');
+  await press(page, 'Record the amount collected');
   await press(page, 'I have checked it: record the amount');
   await see(page, 'The real patient still gets 20,000.00');
   await page.getByLabel('Paid by the real patient').fill('0');
-  await press(page, 'Record the receipt');
+  await press(page, 'Record the amount collected');
   // The insurer takes the 2,800.00 that it had paid by bank.
   await see(page, 'The wrongly named person still gets 200.00');
   await check(page, 'two-persons');

@@ -1,6 +1,19 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { check, expectError, net, newPage, type Page, PHONE, press, see, signIn, story, updatedNow, waitFor } from '../harness';
+import {
+  check,
+  expectError,
+  lossyStory,
+  net,
+  newPage,
+  type Page,
+  PHONE,
+  press,
+  see,
+  signIn,
+  updatedNow,
+  waitFor,
+} from '../harness';
 
 const CLERK = 'hospital-a-registrar';
 
@@ -54,7 +67,7 @@ async function consentAgain(phone: Page, person: string) {
   await see(phone, 'You have consented to claims');
 }
 
-story('a person registers a phone, sees an access, revokes the consent, and the next access is refused', async () => {
+lossyStory('a person registers a phone, sees an access, revokes the consent, and the next access is refused', async () => {
   const person = net.newPerson();
   writeFileSync(`${net.root}/summary.txt`, '出院小结');
   const { record } = await net.cli('hospital-a-doctor', 'record', 'put', '--person', person, `${net.root}/summary.txt`);
@@ -122,7 +135,7 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
 });
 
 /** A declined review leaves the payout as it is, and its letter waits for the person. */
-async function declineReview(claim: string, stays: Page, phone: Page) {
+async function declineReview(person: string, claim: string, stays: Page, phone: Page) {
   // An open claim would take its letter at once, which closes it.
   await phone.getByRole('link', { name: 'My claims' }).click();
   const review = ['claim', 'review', claim];
@@ -135,12 +148,19 @@ async function declineReview(claim: string, stays: Page, phone: Page) {
   await phone.goBack();
   await enter(stays, 'Stay, person', claim);
   await stays.getByRole('row', { name: /06311.*Settled/ }).waitFor();
-  await phone.getByRole('link', { name: /Settled/ }).click();
+  const { letters } = (await net.post(CLERK, '/v1/letters/query', { person: { value: person } }))[1];
+  const product = letters[0].product_name_en;
+  assert.ok(product);
+  await phone
+    .getByRole('link', { name: /Settled/ })
+    .filter({ hasText: product })
+    .click();
+  await phone.locator('h1 + p', { hasText: product }).waitFor();
   await see(phone, 'Settled with the hospital');
   await phone.locator('dl', { hasText: /Payout18,800.00/ }).waitFor();
 }
 
-story('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
+lossyStory('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const page = await signIn(CLERK, '#/discharge');
@@ -204,10 +224,10 @@ story('a clerk checks, reports and corrects a discharge, and the patient reads t
   await enter(page, 'Stay, person', person);
   await page.getByRole('row', { name: /06311.*In review/ }).waitFor();
   await check(page, 'stays');
-  await declineReview(claims[0].claim, page, phone);
+  await declineReview(person, claims[0].claim, page, phone);
 });
 
-story("the bureau's counter takes in a document, withdraws the claim, revokes the consent and issues a code", async () => {
+lossyStory("the bureau's counter takes in a document, withdraws the claim, revokes the consent and issues a code", async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const [{ claim }] = (await net.reportStay(person, [['吻合器', 9000, null]])).claims;
@@ -252,7 +272,7 @@ story("the bureau's counter takes in a document, withdraws the claim, revokes th
   await page.getByTitle(key).waitFor({ state: 'detached' });
 });
 
-story('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
+lossyStory('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
   const [first, second] = [net.newPerson(), net.newPerson()];
   await net.enrol([first, second]);
   // These bills also lack their payment split.
@@ -311,7 +331,7 @@ async function signAtLeisure(page: Page, insurer: string) {
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
 }
 
-story('a person has one consent for each recipient and purpose, at the counter and on the phone', async () => {
+lossyStory('a person has one consent for each recipient and purpose, at the counter and on the phone', async () => {
   const person = net.newPerson();
   const [a, b] = [await net.institution('insurer-a'), await net.institution('insurer-b')];
   await net.enrol([person]);
@@ -377,7 +397,7 @@ story('a person has one consent for each recipient and purpose, at the counter a
   await check(phone, 'phone-recipients');
 });
 
-story('a stay is not final while a second policy waits for a consent', async () => {
+lossyStory('a stay is not final while a second policy waits for a consent', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   await net.enrol([person], 'insurer-b');

@@ -348,7 +348,7 @@ story('a faulty bill is shown as it is, and a declined claim is not headed as pa
   const review = (profile: string, ...options: string[]) => net.cli(profile, 'claim', 'review', claim, ...options);
   await faultyBill(page);
   await openCase(page, claim, 'Decide');
-  await see(page, 'Decide: 2 doubts to clear');
+  await see(page, 'Decide: 2 referral reasons to clear');
   for (const name of ['basic insurance not stated', 'Sum of the items 101,000.00', '2 自费材料 C 9,150.00 Own costs'])
     await page.getByRole('row', { name }).waitFor();
   await button(page, 'More').click();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
-import { check, type Json, net, press, saveBy, see, signIn, story, waitFor } from '../harness';
+import { check, type Json, lossyStory, net, press, saveBy, see, signIn, waitFor } from '../harness';
 
 async function reviewFlag(person: string, summary: string) {
   const officer = 'hospital-b-compliance';
@@ -10,7 +10,7 @@ async function reviewFlag(person: string, summary: string) {
   );
   await waitFor('both records', async () => (await net.get(officer, `/v1/risk/flags/${flag}`)).records.length === 2);
   const page = await signIn(officer, '#/flags');
-  await page.getByRole('cell', { name: `Member without a name (${member.slice(0, 8)})` }).click();
+  await page.getByRole('cell', { name: `User without a name (${member.slice(0, 8)})` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('row', { name: new RegExp(`${summary.slice(0, 8)}.*received`) }).waitFor();
   await see(page, person);
@@ -48,48 +48,51 @@ async function listAndSave(summary: string) {
   assert.ok(text('1-reads_by_institution.json').includes(summary));
 }
 
-story('a doctor opens the records of an unconscious patient, and an officer and an auditor list what was opened', async () => {
-  const person = net.newPerson();
-  await net.enrol([person]);
-  await net.call('support.console_audit.report_with_code_map', person, [['华法林钠片', 4321, 'A']], ['E11.900', '糖尿病']);
-  const summary = { person: { value: person }, class: 'clinical_summary', content_base64: btoa('allergic to penicillin') };
-  const [, { record }] = await net.post('hospital-a-doctor', '/v1/records', summary);
-  await net.post('hospital-a-doctor', '/v1/records', { ...summary, class: 'image', level: 4 });
+lossyStory(
+  'a doctor opens the records of an unconscious patient, and an officer and an auditor list what was opened',
+  async () => {
+    const person = net.newPerson();
+    await net.enrol([person]);
+    await net.call('support.console_audit.report_with_code_map', person, [['华法林钠片', 4321, 'A']], ['E11.900', '糖尿病']);
+    const summary = { person: { value: person }, class: 'clinical_summary', content_base64: btoa('allergic to penicillin') };
+    const [, { record }] = await net.post('hospital-a-doctor', '/v1/records', summary);
+    await net.post('hospital-a-doctor', '/v1/records', { ...summary, class: 'image', level: 4 });
 
-  const page = await signIn('hospital-b-doctor', '#/emergency');
-  await see(page, 'the patient is told');
-  await page.getByLabel('ID number').fill(person);
-  await page.getByLabel('Reason').fill('昏迷，无家属陪同');
-  await press(page, 'Find records');
-  await see(page, 'Needs a consent');
-  await see(page, 'no full medical history');
-  const saving = page.waitForEvent('download');
-  await page.getByRole('row', { name: 'Discharge summary' }).getByRole('button').click();
-  assert.equal(readFileSync(await (await saving).path(), 'utf8'), 'allergic to penicillin');
-  await check(page, 'emergency');
-  await press(page, /^Open$/);
-  await see(page, '华法林钠片');
-  await page.getByRole('row', { name: /E11.900.*2型糖尿病/ }).waitFor();
-  assert.doesNotMatch(await page.getByRole('dialog').innerText(), /4,?321/);
-  await check(page, 'emergency-bill');
-  await page.keyboard.press('Escape');
+    const page = await signIn('hospital-b-doctor', '#/emergency');
+    await see(page, 'the patient is told');
+    await page.getByLabel('ID number').fill(person);
+    await page.getByLabel('Reason').fill('昏迷，无家属陪同');
+    await press(page, 'Find records');
+    await see(page, 'Needs a consent');
+    await see(page, 'no full medical history');
+    const saving = page.waitForEvent('download');
+    await page.getByRole('row', { name: 'Discharge summary' }).getByRole('button').click();
+    assert.equal(readFileSync(await (await saving).path(), 'utf8'), 'allergic to penicillin');
+    await check(page, 'emergency');
+    await press(page, /^Open$/);
+    await see(page, '华法林钠片');
+    await page.getByRole('row', { name: /E11.900.*2型糖尿病/ }).waitFor();
+    assert.doesNotMatch(await page.getByRole('dialog').innerText(), /4,?321/);
+    await check(page, 'emergency-bill');
+    await page.keyboard.press('Escape');
 
-  await page.getByLabel('ID number').fill(net.newPerson());
-  await page.getByText('Discharge summary').waitFor({ state: 'detached' });
-  await press(page, 'Find records');
-  await see(page, 'No record was found');
+    await page.getByLabel('ID number').fill(net.newPerson());
+    await page.getByText('Discharge summary').waitFor({ state: 'detached' });
+    await press(page, 'Find records');
+    await see(page, 'No record was found');
 
-  const own = await signIn('hospital-a-doctor', '#/records');
-  await own.getByLabel('ID number').fill(person);
-  await press(own, 'Find records');
-  await press(own, /^Open$/);
-  await see(own, '华法林钠片');
+    const own = await signIn('hospital-a-doctor', '#/records');
+    await own.getByLabel('ID number').fill(person);
+    await press(own, 'Find records');
+    await press(own, /^Open$/);
+    await see(own, '华法林钠片');
 
-  await reviewFlag(person, record);
-  await listAndSave(record);
-});
+    await reviewFlag(person, record);
+    await listAndSave(record);
+  },
+);
 
-story("a doctor reads an own record, and another hospital's doctor needs a consent", async () => {
+lossyStory("a doctor reads an own record, and another hospital's doctor needs a consent", async () => {
   const person = { value: net.newPerson() };
   const caughtUp = async () =>
     net.get('hospital-b-doctor', `/v1/status?min_height=${(await net.get('hospital-a-doctor', '/v1/status')).height}`);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { check, net, press, saveBy, see, signIn, story } from '../harness';
+import { check, expectError, lossyStory, net, newPage, PHONE, press, saveBy, see, signIn, waitFor } from '../harness';
 
 async function openErasure(person: string, clerk = 'bureau-officer') {
   const page = await signIn(clerk, '#/counter');
@@ -9,7 +9,33 @@ async function openErasure(person: string, clerk = 'bureau-officer') {
   return page;
 }
 
-story('a person asks for an erasure, objects, asks again, and gets the proof', async () => {
+lossyStory('a person reads the notice of an erasure on the phone', async () => {
+  const [person, clerk] = [{ value: net.newPerson() }, 'hospital-b-registrar'];
+  const [, { record }] = await net.post('hospital-b-doctor', '/v1/records', {
+    person,
+    class: 'image',
+    content_base64: btoa('image'),
+  });
+  const phone = await newPage({ viewport: PHONE });
+  expectError(phone, /401/);
+  await phone.goto(`${net.url(clerk)}/#/my`);
+  for (const label of ['Passphrase', 'Type it again']) await phone.getByLabel(label).fill('八个字以上的口令啊');
+  await phone.keyboard.press('Enter');
+  const key = (await phone.locator('code').innerText()).replace(/\s/g, '');
+  await net.post(clerk, '/v1/phones', { person, key, form: '2026-0130' });
+  await press(phone, 'Yes, register');
+  await phone.getByRole('link', { name: 'Reminders' }).waitFor();
+  await net.post(clerk, '/v1/records/erase', { person, form: 'SC-0', records: [record] });
+  const reason = async () => (await net.post(clerk, '/v1/audit/erasure', { person }))[1].records[0].reason;
+  assert.equal(await reason(), 'notice');
+  await phone.getByRole('link', { name: 'Reminders' }).click();
+  await see(phone, '请在两日内提出异议');
+  await press(phone, 'I have read this');
+  await phone.getByText('请在两日内提出异议').waitFor({ state: 'detached' });
+  await waitFor('the time to object', async () => (await reason()) === 'objection');
+});
+
+lossyStory('a person asks for an erasure, objects, asks again, and gets the proof', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   await net.reportStay(person, [['手术费', 4200, 'A']]);
@@ -41,6 +67,10 @@ story('a person asks for an erasure, objects, asks again, and gets the proof', a
   await page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'images' }).waitFor();
   await press(page, 'Cancel these erasures');
   await see(page, '1 task cancelled');
+  await page.getByLabel('Name to print').fill('王五');
+  await page.emulateMedia({ media: 'print' });
+  for (const text of ['Name 王五', '1 task cancelled', /Printed by .* \d{4}-/]) await see(page, text);
+  await page.emulateMedia({ media: 'screen' });
   await press(page, 'Show all records');
   await press(page, 'Choose all');
   await ask('Erase 2 records', 'SC-2');

@@ -1,9 +1,9 @@
-import { check, expectError, net, press, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, lossyStory, net, press, see, signIn, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 const COMPLIANCE = 'insurer-a-compliance';
 
-story('an officer publishes rules, an adjuster works on their flags, and the month shows the results', async () => {
+lossyStory('an officer publishes rules, an adjuster works on their flags, and the month shows the results', async () => {
   const officer = await signIn(COMPLIANCE, '#/flags');
   await see(officer, 'The default rules are running');
   expectError(officer, /400/);
@@ -43,10 +43,11 @@ story('an officer publishes rules, an adjuster works on their flags, and the mon
   await officer.getByRole('img', { name: 'Confirmed 0, Unfounded 1, Open 1' }).first().waitFor();
   await check(officer, 'flags');
   await press(officer, 'Tables');
-  await officer.getByRole('row', { name: /albumin.*100%.*800.00/ }).waitFor();
+  await officer.getByRole('row', { name: /Albumin without an indication.*100%.*800.00/ }).waitFor();
+  await officer.getByRole('row', { name: 'Own rule “nutrition”' }).waitFor();
 });
 
-story("a hospital's officer sees whose records a login opened, and confirms the flag", async () => {
+lossyStory("a hospital's officer sees whose records a login opened, and confirms the flag", async () => {
   const person = net.newPerson();
   await net.cli('hospital-b-compliance', 'risk', 'publish', await net.call('support.flagged.write_rules'));
   await net.call('support.flagged.browse', 'D0417', [person, net.newPerson(), net.newPerson()]);

@@ -1,6 +1,6 @@
 import { check, net, see, signIn, story } from '../harness';
 
-story("an evaluator's auditor sees how much each institution asked; an insurer's auditor does not", async () => {
+story("a key holder's auditor sees how much each institution asked; an insurer's auditor does not", async () => {
   await net.enrol([net.newPerson(), net.newPerson(), net.newPerson()]);
   const page = await signIn('bureau-auditor', '#/pseudonyms');
   await see(page, 'in use');
@@ -10,5 +10,5 @@ story("an evaluator's auditor sees how much each institution asked; an insurer's
   await page.getByLabel('Month').selectOption({ index: 2 });
   await see(page, 'No questions in this month.');
 
-  await see(await signIn('insurer-a-compliance', '#/pseudonyms'), 'This institution is no evaluator.');
+  await see(await signIn('insurer-a-compliance', '#/pseudonyms'), 'This institution is no pseudonym key holder.');
 });

@@ -19,7 +19,7 @@ function billsOf(...totals: number[]) {
   return ['person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c', ...totals.map(line)].join('\n');
 }
 
-story('an actuary compares two designs over past bills and publishes one', async () => {
+lossyStory('an actuary compares two designs over past bills and publishes one', async () => {
   const page = await signIn(OFFICER, '#/products');
   await press(page, 'Design a product');
   await fill(page, 'Deductible', '12,000');
@@ -79,8 +79,8 @@ story('an actuary adds liabilities and an exclusion', async () => {
   await press(page, 'Design a product');
   await press(page, 'Add a fixed benefit');
   await see(page, 'CNY 50.00 for each day in hospital.');
-  await press(page, 'Remove this liability');
-  await press(page, 'Add a liability');
+  await press(page, 'Remove this coverage');
+  await press(page, 'Add a coverage');
   await see(page, 'takes all items of');
   await press(page, 'Move up');
   await page.getByText('takes all items of').waitFor({ state: 'detached' });
@@ -89,8 +89,8 @@ story('an actuary adds liabilities and an exclusion', async () => {
   await fill(page, 'First code', 'O00-O99');
   await see(page, 'Type one code in each field');
   await fill(page, 'First code', 'Z41');
-  await page.getByText('Name and cover of this liability').click();
-  await fill(page, 'Liability in English', 'Outside the catalogue');
+  await page.getByText('Name and scope of this coverage').click();
+  await fill(page, 'Coverage in English', 'Outside the catalogue');
   await see(page, 'Terms checked: no errors');
   await check(page, 'design-liability');
   const { liabilities, excluded_diagnoses } = JSON.parse(readFileSync(await saveBy(page, 'Save the file'), 'utf8'));
@@ -107,7 +107,7 @@ lossyStory('two insurers share a product with a list', async () => {
   await select(page, 'Select list-critical', 'list.json', example('list-critical-illnesses'));
   await press(page, 'Daily benefit');
   await see(page, 'CNY 50.00 for each day in hospital, at most 30 days of a stay.');
-  const prepared = await saveBy(page, 'Save a file for the sharers');
+  const prepared = await saveBy(page, 'Save a file for the co-insurers');
 
   const sharer = await signIn('insurer-b-registrar', '#/products');
   await sharer.getByLabel('Open a shared product').setInputFiles(prepared);
@@ -270,7 +270,7 @@ lossyStory("a bureau records agreements, and an insurer a bank's list", async ()
   assert.equal((await net.get(OFFICER, `/v1/policies?product=${product}&state=pending`)).policies.length, 2);
 });
 
-story('an adjuster answers on a pre-existing disease and a fixed benefit', async () => {
+lossyStory('an adjuster answers on a pre-existing disease and a fixed benefit', async () => {
   const terms = JSON.parse(example('tyynb-demo-2026'));
   const diagnoses = [{ system: '', first: 'C00', last: 'C97' }];
   const benefit = { per: 'year', amount: '30000.00' };

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, net, newPage, type Page, press, saveBy, see, story } from '../harness';
+import { check, lossyStory, net, newPage, type Page, press, saveBy, see } from '../harness';
 
 const menu = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).click();
 const row = (page: Page, name: RegExp) => page.getByRole('row', { name }).first();
@@ -20,7 +20,7 @@ async function enterForm(page: Page, number: string) {
   await page.keyboard.press('Enter');
 }
 
-story('a clerk in Chengdu settles with the insurers of Ningbo', async () => {
+lossyStory('a clerk in Chengdu settles with the insurers of Ningbo', async () => {
   const page = await visit('chengdu/hospital-a');
   await page.getByRole('navigation').getByRole('link', { name: 'Counter', exact: true }).click();
   await press(page, /^Cover/);
@@ -38,16 +38,16 @@ story('a clerk in Chengdu settles with the insurers of Ningbo', async () => {
   await row(page, /city cover/).waitFor();
   await check(page, 'regions-preview');
   await press(page, /^Settle$/);
-  await press(page, /Let go: CNY.23,200.00 paid/);
+  await press(page, /Check out: CNY.23,200.00 paid/);
   await see(page, 'Settled. Nothing is open');
   await check(page, 'regions-split');
   await page.evaluate('window.print = () => {}');
-  await press(page, 'Print the split');
+  await press(page, 'Print the breakdown');
   assert.match((await page.locator('#printout').textContent()) ?? '', /Insured in 宁波/);
   assert.equal(await page.locator('#printout .sheet').count(), 3);
 });
 
-story('office and hospital have the same account, and the hospital notes the transfer', async () => {
+lossyStory('office and hospital have the same account, and the hospital notes the transfer', async () => {
   const office = await visit('ningbo/office');
   await press(office, 'Show the sums of hospitals');
   await row(office, /锦江第一医院/).click();
@@ -63,7 +63,7 @@ story('office and hospital have the same account, and the hospital notes the tra
   await see(page, /55,200.00 in all are noted, with reference BANK-0072/);
 });
 
-story('a stay that is sent while the office is away is an open point', async () => {
+lossyStory('a stay that is sent while the office is away is an open point', async () => {
   const page = await visit('chengdu/hospital-a');
   await net.call('stop_home');
   await selectFile(page, 'later-stay.json');
@@ -74,11 +74,11 @@ story('a stay that is sent while the office is away is an open point', async () 
   await see(page, 'Ningbo has not answered');
   await menu(page, 'Stays');
   await row(page, /ZY-DEMO-00001.*Sent to 宁波/).waitFor();
-  await press(page, 'Open points');
+  await press(page, 'Tasks');
   await row(page, /ZY-DEMO-00002.*Ningbo has not answered/).waitFor();
 });
 
-story('the bureau is warned before it removes a region', async () => {
+lossyStory('the bureau is warned before it removes a region', async () => {
   const page = await visit('chengdu/bureau');
   const directory = JSON.parse(readFileSync(await saveBy(page, 'Save the directory'), 'utf8'));
   directory.regions.shift();

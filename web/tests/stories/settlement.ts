@@ -4,13 +4,13 @@ import {
   check,
   expectError,
   type Json,
+  lossyStory,
   net,
   type Page,
   press,
   saveBy,
   see,
   signIn,
-  story,
   updatedNow,
   waitFor,
 } from '../harness';
@@ -74,11 +74,11 @@ async function takeMissingConsent(page: Page, person: string) {
 
 async function printout(page: Page): Promise<string> {
   await page.evaluate('window.print = () => {}');
-  await enterOn(page, /Print the split/);
+  await enterOn(page, /Print the breakdown/);
   return (await page.locator('#printout').textContent()) ?? '';
 }
 
-story('a clerk checks the cover, settles with three insurers, prints, and corrects the bill', async () => {
+lossyStory('a clerk checks the cover, settles with three insurers, prints, and corrects the bill', async () => {
   const person = net.newPerson();
   await insure(person, 'counter-city', 'insurer-a');
   await insure(person, 'counter-copayment', 'insurer-a');
@@ -91,17 +91,18 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   ];
   await selectBill(page, 311, person, [...items, ['自费药品', 3000, null]], FUNDS);
   await row(page, /city cover.*Needs a document/).waitFor();
-  await see(page, 'you confirm its faults first');
+  await see(page, 'you confirm its validation errors first');
   await selectBill(page, 311, person, [...items, ['自费药品', 3000, 'C']], FUNDS);
   await row(page, /Patient.*16,200.00/).waitFor();
 
   await net.kill('insurer-b');
   await enterOn(page, /^Settle$/);
-  await see(page, 'Let go: CNY 26,200.00 paid');
+  await see(page, 'Check out: CNY 26,200.00 paid');
   await row(page, /No answer.*about 10,000.00/).waitFor();
+  assert.equal(await page.getByText('reported before').count(), 0);
   await check(page, 'settle');
   await net.startStopped();
-  await enterOn(page, /Let go: CNY 16,200.00 paid/);
+  await enterOn(page, /Check out: CNY 16,200.00 paid/);
   const printed = await printout(page);
   assert.match(printed, /18,800.00.*7,000.00.*10,000.00.*16,200.00/s);
   assert.match(printed, /Printed by.*Cashier's signature.*Seal/s);
@@ -117,6 +118,8 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await selectBill(page, 311, person, [...items, ['自费药品', 3000, 'C']], FUNDS);
   await heading(page, /This bill is reported already/);
   assert.equal(await page.locator('.large-sum').count(), 0);
+  await page.getByRole('button', { name: 'Open the settlement' }).waitFor();
+  assert.equal(await page.getByRole('button', { name: /^Settle/ }).count(), 0);
   await selectCopy(page, 311, person, items);
   await see(page, 'May be paid twice');
   await selectBill(page, 311, person, items, FUNDS);
@@ -133,16 +136,16 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await search(code);
   await see(page, 'the settlement has changed since');
   await search('');
-  await press(page, 'Open points');
+  await press(page, 'Tasks');
   await row(page, /00311.*−600.00/).click();
   await enterOn(page, /Record: CNY 600.00 paid back/);
   await page.getByText('Refunded or corrected').first().waitFor();
   await heading(page, /Nothing is open/);
   await page.goBack();
-  await page.getByRole('button', { name: 'Open points', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'Tasks', pressed: true }).waitFor();
 });
 
-story('an adjuster sees what was corrected, and signs a payout with an overpayment', async () => {
+lossyStory('an adjuster sees what was corrected, and signs a payout with an overpayment', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const [{ claim }] = (await net.call('support.desk_stays.report', 312, person, [['自费材料', 30000, 'C']])).claims;
@@ -164,7 +167,7 @@ story('an adjuster sees what was corrected, and signs a payout with an overpayme
   await page.getByRole('radio', { name: 'Not R2' }).check();
   await page.getByLabel('Reason').fill('不属于特定药品');
   await check(page, 'claim-corrected');
-  await press(page, 'Sign: CNY 800.00 granted, CNY 10,800.00 paid');
+  await press(page, 'Sign: CNY 800.00 approved, CNY 10,800.00 paid');
   await waitFor('the overpayment', async () =>
     (await net.cli(ADJUSTER, 'claim', 'cases')).cases.some(
       (one: { overpayment_fen?: number }) => one.overpayment_fen === 1_000_000,
@@ -172,7 +175,35 @@ story('an adjuster sees what was corrected, and signs a payout with an overpayme
   );
 });
 
-story('an open page does not replace a bill that was settled meanwhile, and its payout is no missing payment', async () => {
+lossyStory('a stay that was settled comes back to the tasks while adjusters review its payout', async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const page = await signIn(CLERK, '#/discharge');
+  await selectBill(page, 321, person, [['自费材料', 30000, 'C']]);
+  await enterOn(page, /^Settle$/);
+  await enterOn(page, /Check out/);
+  await heading(page, /Nothing is open/);
+  const [{ id, claims }] = (await net.cli(CLERK, 'stay', 'list', '--person', person)).stays;
+  const isListed = async () => (await net.get(CLERK, '/v1/stays?state=open')).stays.some((one: Json) => one.id === id);
+  await waitFor('the stay has no task', async () => !(await isListed()));
+  await net.cli('bureau-officer', 'claim', 'request-review', claims[0].claim, '--reference', '复核申请-0321');
+  await waitFor('the stay is listed again', isListed);
+  await menu(page, 'Stays');
+  await press(page, 'Tasks');
+  await row(page, /00321.*Manual review/).click();
+  await heading(page, /Adjusters are reviewing 1 payout/);
+  await row(page, /decided earlier.*Manual review/).waitFor();
+  assert.equal(await page.getByText(/Nothing is open|^Agreed$|pays this part first/).count(), 0);
+
+  await press(page, 'Reverse the bill');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Reverse .*00321/ })
+    .click();
+  await heading(page, /^Reversed/);
+});
+
+lossyStory('an open page does not replace a bill that was settled meanwhile, and its payout is no missing payment', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person]);
   const page = await signIn(clerk, '#/discharge');
@@ -193,7 +224,7 @@ story('an open page does not replace a bill that was settled meanwhile, and its 
   assert.equal(await row(desk, new RegExp(payers[0].claim.slice(0, 8))).count(), 0);
 });
 
-story('a clerk discards the wrong draft; the paid stay is not called settled while a policy lacks its consent', async () => {
+lossyStory('a clerk discards the wrong draft; the paid stay is not called settled while a policy lacks its consent', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person], 'insurer-a');
   await net.enrol([person], 'insurer-b');
@@ -227,14 +258,14 @@ story('a clerk discards the wrong draft; the paid stay is not called settled whi
   await row(page, /00319.*900.00/).click();
   await page.getByRole('button', { name: /^Settle/ }).click();
   await see(page, 'A further policy lacks a consent');
-  await press(page, /Let go: CNY 500.00 paid/);
+  await press(page, /Check out: CNY 500.00 paid/);
   await page.getByRole('button', { name: /^Print/ }).waitFor();
   await heading(page, /The amounts are not final|A further policy has no claim yet/);
   await page.keyboard.press('/');
   await see(page, 'No bill from your billing system is waiting');
 });
 
-story('a clerk previews, settles and corrects with calls of the national interface', async () => {
+lossyStory('a clerk previews, settles and corrects with calls of the national interface', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
@@ -256,7 +287,7 @@ story('a clerk previews, settles and corrects with calls of the national interfa
   await check(page, 'pre-settlement');
   await selectCalls(4, '2304');
   await enterOn(page, /^Settle$/);
-  await enterOn(page, /Let go: CNY 25,200.00 paid/);
+  await enterOn(page, /Check out: CNY 25,200.00 paid/);
   await heading(page, /Nothing is open/);
 
   // A report of this file would only cancel the bill, so it must not stand beside the preview.
@@ -271,7 +302,7 @@ story('a clerk previews, settles and corrects with calls of the national interfa
   await enterOn(page, /Correct the bill/);
   // The hospital's own cashier may have paid back after the 2305.
   await page.getByLabel('Paid by the patient in all').fill('25,200');
-  await press(page, 'Record the receipt');
+  await press(page, 'Record the amount collected');
   await heading(page, /The patient gets CNY.800.00 back/);
 
   await press(page, 'Reverse the bill');
@@ -283,11 +314,11 @@ story('a clerk previews, settles and corrects with calls of the national interfa
   await page.getByRole('link', { name: 'Journal' }).waitFor();
   await check(page, 'reversed');
   await page.evaluate('window.print = () => {}');
-  await press(page, 'Print the split');
+  await press(page, 'Print the breakdown');
   assert.match((await page.locator('#printout').textContent()) ?? '', /Reversal of a settlement.*Stay9999992601.*Printed20/s);
 });
 
-story('an adjuster resumes the payouts after a restore', async () => {
+lossyStory('an adjuster resumes the payouts after a restore', async () => {
   await net.call('interfaces.console_stories.mark_as_restored', 'insurer-b');
   const page = await signIn('insurer-b-adjuster', '#/payments');
   await see(page, 'This node was restored');
@@ -302,7 +333,7 @@ story('an adjuster resumes the payouts after a restore', async () => {
 });
 
 // It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.
-story('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
+lossyStory('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
   await net.call('interfaces.console_stories.move_to_next_month');
   const page = await signIn(CLERK, '#/accounts');
   await row(page, /东海.*Due.*23,400.00/).click();

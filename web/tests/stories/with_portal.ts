@@ -1,11 +1,11 @@
 // This file changes the bureau's options, so its name puts it last.
 
 import assert from 'node:assert/strict';
-import { check, expectError, net, newPage, PHONE, press, see, story } from '../harness';
+import { check, expectError, lossyStory, net, newPage, PHONE, press, see } from '../harness';
 
 const PASSPHRASE = 'eight or more';
 
-story('a resident insures herself and her son at the portal, registers her phone, consents, and is paid', async () => {
+lossyStory('a resident insures herself and her son at the portal, registers her phone, consents, and is paid', async () => {
   const { address, mother, son } = await net.call('interfaces.city_portal.start', net.url('bureau'));
   const phone = await newPage({ viewport: PHONE });
   expectError(phone, /401/);

@@ -43,7 +43,7 @@ test('each gap of an answer has its warning', () => {
     [{ left_out: [{ what: 'letters_and_decisions', institution_name: 'A' }] }, /letters.*Ask A/],
     [{ left_out: [{ what: 'denials_elsewhere' }] }, /refused to others/],
     [{ left_out: [{ what: 'own_denials_of_version_1' }] }, /protocol version 2/],
-    [{ left_out: [{ what: 'reads_of_copies' }] }, /reads of copies/],
+    [{ left_out: [{ what: 'reads_of_copies' }] }, /accesses to copies/],
     [{ left_out: [{ what: 'staff_entries_lost', from_ms: 0, to_ms: 60_000 }] }, /staff log until 1970-01-01 08:01/],
     [{ left_out: [{ what: 'of_a_newer_node' }] }, /of_a_newer_node/],
     [{ accesses: [access({ for_unnamed_person: true })] }, /For whom.*ask A/],

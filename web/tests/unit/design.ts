@@ -50,7 +50,7 @@ test('amounts of classes and groups follow their liabilities', () => {
   const file: Design = JSON.parse(fileOf(design, example('full-indemnity')));
   assert.deepEqual(
     file.liabilities.map((one) => `${one.id} ${one.name.en} ${one.group}`),
-    ['1 Liability 3 0', '2 Liability 2 1'],
+    ['1 Coverage 3 0', '2 Coverage 2 1'],
   );
   assert.deepEqual(
     file.classes?.[0]?.limits?.map((one) => `${one.liability} ${one.amount}`),

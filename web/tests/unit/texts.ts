@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import {
   amount,
@@ -13,6 +14,7 @@ import {
   readTextFile,
   startOfDay,
 } from '../../src/core';
+import { ruleName, ruleWords } from '../../src/pages/flags/words';
 import { describeProblem } from '../../src/ui/problem_words';
 
 Object.assign(config, { currency: 'CNY', minor_digits: 2, utc_offset_minutes: 480 });
@@ -69,4 +71,33 @@ test("an error of the node has a sentence in the user's language", () => {
   assert.equal(describeProblem(problem).original, 'no such claim here (not_found).');
   assert.match(describeProblem(new Problem('not_found', 'it is not there')).text, /^未找到/);
   assert.match(describeProblem(new Problem('of_a_newer_node')).text, /^节点未受理/);
+});
+
+test('each default risk rule has a name, and an own rule is marked as one', () => {
+  const { rules } = JSON.parse(readFileSync('examples/risk/default.json', 'utf8'));
+  assert.deepEqual(Object.keys(ruleWords), [...rules.map(({ id }: { id: string }) => id), 'sample', 'emergency']);
+  language.set('en');
+  assert.deepEqual(['at-night', 'oxygen'].map(ruleName), ['Many records opened at night', 'Own rule “oxygen”']);
+});
+
+const PRIVATE_WORDS =
+  /\b(let go|open amounts?|open after|open points?|sharers?|evaluators?|liabilit(y|ies)|(?<!baolian )members?)\b|假名|未结事项|医保经办机构|医保结算后余额|成员/i;
+
+/** The strings of a source file that are prose, without the values in them. A name of the API is one word in lower case. */
+const proseOf = (source: string) =>
+  (source.replace(/^\s*(\/\/|\/?\*|import ).*/gm, '').match(/'(\\.|[^'\n])*'|"(\\.|[^"\n])*"|`[^`]*`/g) ?? [])
+    .map((text) => text.slice(1, -1).replace(/\$\{[^}]*\}/g, ''))
+    .filter((text) => /\p{sc=Han}|^[A-Z]| /u.test(text));
+
+test("the texts use the trade's words", () => {
+  // The others repeat or translate sentences of evidence files and of the node.
+  const isOwn = (file: string) => !/^(verify|worker|ui\/chinese)\/|problem_words|simulation_warnings/.test(file);
+  const texts = readdirSync('web/src', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.tsx?$/.test(file) && isOwn(file))
+    .flatMap((file) => proseOf(readFileSync(`web/src/${file}`, 'utf8')).map((text) => ({ file, text })));
+  assert.ok(texts.length > 4000, `${texts.length} texts`);
+  assert.deepEqual(
+    texts.filter(({ text }) => PRIVATE_WORDS.test(text)),
+    [],
+  );
 });

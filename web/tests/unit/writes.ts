@@ -103,6 +103,10 @@ const lost = new Problem('offline');
 test('a write is repeated also without a Writer, and a question is not', async () => {
   assert.deepEqual(await sendBare({ target: '/v1/phones' }, lost, { height: 7 }), [{ height: 7 }, [0, 0]]);
   assert.deepEqual(await sendBare({ target: '/v1/phones/query' }, lost), ['offline', [undefined]]);
+  const checks = ['', '&send=1'].map((more) =>
+    isWrite({ method: 'POST', target: `/v1/accesses/his/check?unreadable_file=1${more}` }),
+  );
+  assert.deepEqual(checks, [false, true]);
 });
 
 test('the sender of every client gives a write its request id', async (context) => {
@@ -119,7 +123,6 @@ test('a refusal after a lost answer holds only if the state lacks the outcome', 
   assert.deepEqual(await sendBare({ target, findOutcome: found }, lost, gone), [{ outcome: 'decided' }, [0, 0]]);
   assert.deepEqual(await sendBare({ target, findOutcome: found }, gone), ['not_found', [0]]);
   assert.deepEqual(await sendBare({ target, findOutcome: async () => undefined }, lost, gone), ['not_found', [0, 0]]);
-  assert.deepEqual(await sendBare({ target: '/v1/tokens' }, lost, new Problem('already_exists', '', '', 409)), ['input', [0, 0]]);
 });
 
 test('a record whose content was lost is opened again, unless the access was denied', async () => {

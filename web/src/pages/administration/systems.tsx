@@ -14,6 +14,8 @@ import {
   listed,
   normalized,
   now,
+  type PostBody,
+  randomHex,
   today,
   useLoad,
   usePages,
@@ -53,7 +55,21 @@ async function readChoices() {
   };
 }
 
-function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (token: string) => void }) {
+type Issued = { token: string; replacesLost?: boolean };
+
+/** The node shows a token once, and its id is that of the request. So a token whose answer was lost ends, and a new one follows. */
+function issueToken(body: PostBody<'/v1/tokens'>): Promise<Issued> {
+  const id = randomHex(16);
+  const findOutcome = async () => {
+    const ended = await api
+      .post('/v1/tokens/{id}/end', { path: { id } })
+      .catch((error) => (error.status === 404 ? undefined : Promise.reject(error)));
+    return ended && { ...(await issueToken(body)), replacesLost: true };
+  };
+  return api.post('/v1/tokens', { body: { ...body, request_id: id }, findOutcome });
+}
+
+function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (issued: Issued) => void }) {
   const lastDay = day(now() + DAYS_MAX * DAY_MS);
   const [entry, setEntry] = useState({ member: programs[0]?.member ?? '', name: '', networks: '', to: lastDay });
   const [ticked, setTicked] = useState<Record<string, boolean>>({});
@@ -71,8 +87,7 @@ function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (token:
       const networks = normalized(entry.networks)
         .split(/[\s,;、]+/)
         .filter(Boolean);
-      // Not repeated by itself: the node cannot show a token a second time.
-      onIssued((await api.post('/v1/tokens', { body: { ...entry, networks, routes: chosen } })).token);
+      onIssued(await issueToken({ ...entry, networks, routes: chosen }));
     });
   if (!programs.length) return <Empty>{tokenWords.noPrograms}</Empty>;
   return (
@@ -115,19 +130,20 @@ function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (token:
 
 function NewToken({ onClose }: { onClose: () => void }) {
   const choices = useLoad(readChoices, []);
-  const [token, setToken] = useState('');
+  const [issued, setIssued] = useState<Issued>();
   return (
     <Dialog title={tokenWords.newToken} onClose={onClose} wide>
-      {token ? (
+      {issued ? (
         <>
           <Notice tone="warn">{tokenWords.shownOnce}</Notice>
-          <p class="token mono">{token}</p>
-          <button type="button" class="button" onClick={() => download('baolian-token.txt', `${token}\n`)}>
+          {issued.replacesLost && <Notice>{tokenWords.replacesLost}</Notice>}
+          <p class="token mono">{issued.token}</p>
+          <button type="button" class="button" onClick={() => download('baolian-token.txt', `${issued.token}\n`)}>
             {tokenWords.saveToken}
           </button>
         </>
       ) : (
-        <Loaded of={choices}>{(all) => <TokenForm {...all} onIssued={setToken} />}</Loaded>
+        <Loaded of={choices}>{(all) => <TokenForm {...all} onIssued={setIssued} />}</Loaded>
       )}
     </Dialog>
   );

@@ -28,7 +28,7 @@ export const jobFormWords = defineWords({
   jobs: ['业务权限', 'Jobs'],
   chooseOne: ['请至少勾选一项业务。', 'Select at least one job.'],
   others: ['如需其他接口组合，请使用命令：', 'For another choice of requests, use the command:'],
-  lacksRole: ['该系统的角色不能办理此业务。', 'The roles of this program do not allow it.'],
+  lacksRole: ['该系统的角色不能办理此业务。', 'The roles of this service account do not allow it.'],
 });
 
 export type Job = keyof typeof jobWords;

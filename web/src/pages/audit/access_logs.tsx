@@ -51,7 +51,13 @@ import { completeFrom, completeUntil } from './reported';
 const FILE_MIB_MAX = 32;
 
 type Checked = PostAnswer<'/v1/accesses/{system}/check'>;
-type Done = Partial<Checked> & { text: () => string; sendLacking?: () => void; replacing?: () => Reading };
+/** `textOfRepeat` has no count of changes: after a lost answer, those of the repeat lack what the first request did. */
+type Done = Partial<Checked> & {
+  text: () => string;
+  textOfRepeat?: () => string;
+  sendLacking?: () => void;
+  replacing?: () => Reading;
+};
 type Reading = { meanings: Readonly<Record<string, string>>; task: (client: Client, choices: Choices) => Promise<Done> };
 
 async function postFile<T>(client: Client, path: string, file: File, choices: Choices, more = {}): Promise<T> {
@@ -117,7 +123,7 @@ function useTask(onDone: () => void) {
       {write.busy && <Loading />}
       {done && (
         <Notice tone={done.notes?.length || done.not_reported !== done.sent ? 'warn' : 'ok'}>
-          {done.text()} {done.unreadable ? words.unreadable(done.unreadable) : ''}
+          {((write.wasOpen && done.textOfRepeat) || done.text)()} {done.unreadable ? words.unreadable(done.unreadable) : ''}
           {otherNotes(done).map((note) => (
             <p key={note}>
               <NodeText of={note} />
@@ -146,10 +152,11 @@ const sending = (system: string, file: File, more = {}): Reading => ({
     if (!/^(?!patients$|staff$|\.)[\w.-]{1,32}$/.test(system)) throw badInput(words.systemHint);
     const log = await postFile<PostAnswer<'/v1/accesses/{system}'>>(client, `accesses/${system}`, file, choices, more);
     const { replaced, with_other_patient } = log;
-    if (replaced !== undefined) return { ...log, text: () => words.replaced(replaced) };
+    if (replaced !== undefined) return { ...log, text: () => words.replaced(replaced), textOfRepeat: () => words.replacedBefore };
     const text = () => words.taken(log.accesses, log.repeated, log.unassigned, log.too_old, log.waiting);
-    if (!with_other_patient) return { ...log, text };
-    return { ...log, text, replacing: () => sending(system, file, { ...givenChoices(choices), replace: '1' }) };
+    const textOfRepeat = () => words.takenBefore(log.accesses + log.repeated, log.too_old, log.waiting);
+    if (!with_other_patient) return { ...log, text, textOfRepeat };
+    return { ...log, text, textOfRepeat, replacing: () => sending(system, file, { ...givenChoices(choices), replace: '1' }) };
   },
 });
 
@@ -164,6 +171,7 @@ const storing = (path: 'patients' | 'staff', file: File, more = {}): Reading => 
       ...answer,
       ...(answer.outdated > 0 && { replacing: () => storing(path, file, { ...givenChoices(choices), replace: '1' }) }),
       text: () => words.stored(patients) + (corrected || moved ? words.corrected(corrected, moved, misreported) : ''),
+      textOfRepeat: () => words.stored(patients) + words.changesUnknown,
     };
   },
 });
@@ -231,7 +239,13 @@ function SystemDialog({
     const task: Reading['task'] = async (client, choices) => {
       const found = await postFile<Checked>(client, `accesses/${system}/check`, file, choices, more);
       const sendLacking = () => check(file, choices, { send: '1' });
-      return { ...found, sendLacking, text: () => words.checked(found.compared, found.not_reported, found.sent) };
+      const text = () => words.checked(found.compared, found.not_reported, found.sent);
+      return {
+        ...found,
+        sendLacking,
+        text,
+        textOfRepeat: () => words.sentBefore(found.compared, found.not_reported - found.sent),
+      };
     };
     void read({ meanings: logColumnWords, task }, chosen);
   };

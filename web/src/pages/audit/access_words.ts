@@ -29,13 +29,13 @@ export const accessWords = defineWords({
   basis: ['依据', 'Legal basis'],
   record: ['病历', 'Record'],
   custodian: ['保管机构', 'Kept by'],
-  memberId: ['成员编号', 'Member id'],
+  memberId: ['用户编号', 'User id'],
   role: ['角色', 'Role'],
   remark: ['备注', 'Remark'],
   outcome: ['结果', 'Outcome'],
-  program: ['程序', 'program'],
-  forLetter: (place: string) => [`程序（经${place}出示通知书）`, `program, for a letter at ${place}`],
-  forPerson: ['程序（代未具名成员）', 'program, for an unnamed member'],
+  program: ['系统自动', 'automatic'],
+  forLetter: (place: string) => [`系统自动（经${place}出示通知书）`, `automatic, for a letter at ${place}`],
+  forPerson: ['系统自动（代未具名用户）', 'automatic, for an unnamed user'],
   unregistered: ['未注明就诊登记', 'no visit named'],
   unchecked: ['就诊登记未经核验', 'registration not checked'],
   noneNamed: (kind: string) => [`未提供${kind}`, `no ${kind} named`],
@@ -117,16 +117,16 @@ export const gapWords = defineWords({
   ],
   visits_under_old_keys: [
     '启用去标识化计算方之前的就诊。本节点没有当时的密钥，请向医保局查询。',
-    'Visits from before the evaluators. This node lacks their key; ask the bureau.',
+    'Visits from before the pseudonym key holders. This node lacks their key; ask the bureau.',
   ],
   visits_under_destroyed_keys: ['去标识化密钥已销毁年度的就诊。', 'Visits of years whose pseudonym keys were destroyed.'],
   own_denials_of_version_1: [
     '链升级到协议版本 2 之前，机构对本机构人员的拒绝。当时链上不作登记。',
-    'What an institution refused to its own members before protocol version 2. The chain did not record that.',
+    'What an institution refused to its own users before protocol version 2. The chain did not record that.',
   ],
   reads_of_copies: [
     '其他机构此后对所收副本的调阅。请按病历查询。',
-    'Later reads of copies that other institutions received. Ask about the record.',
+    'Later accesses to copies that other institutions received. Ask about the record.',
   ],
   mute: (name: string) => [`${name}（已暂停或退出，无法答复）`, `${name} (suspended or removed: it cannot answer)`],
   lost: (from: string, to: string) => [
@@ -134,8 +134,8 @@ export const gapWords = defineWords({
     `This institution lost its staff log ${from && `from ${from} `}until ${to}.`,
   ],
   unnamed: (names: string) => [
-    `程序是代谁调阅的。链上没有记载，请向${names}查询；送达通知书的经办人见其所在机构的工作人员日志。`,
-    `For whom a program read. The chain does not name that person; ask ${names}. The clerk who handed out a letter is in the staff log of the clerk's institution.`,
+    `系统自动调阅是代谁进行的。链上没有记载，请向${names}查询；送达通知书的经办人见其所在机构的工作人员日志。`,
+    `For whom an automatic access was made. The chain does not name that person; ask ${names}. The clerk who handed out a letter is in the staff log of the clerk's institution.`,
   ],
   missing: (n: number) => [
     `${n} 条记录早于本节点的起始快照，请向其他节点查询。`,

@@ -7,7 +7,7 @@ export const employeeWords = defineWords({
     '这名工作人员调阅了什么，为哪些授权作了见证？',
     'What did this employee access, and which consents did they attest?',
   ],
-  employee: ['姓名或成员编号', 'Name or member id'],
+  employee: ['姓名或用户编号', 'Name or user id'],
   accesses: ['全部调阅', 'All accesses'],
   attested: ['经其见证的授权', 'Attested consents'],
   unknown: [
@@ -68,8 +68,8 @@ export const employeeGapWords = defineWords({
   ],
   no_answer: ['所在机构对上报记录的更正（其节点未应答）。', "The employer's corrections: its node does not answer."],
   no_member: [
-    '经本平台的调阅。没有此编号的成员，因此按院内系统的调阅人代码查询。',
-    'Accesses to vaults. No member has this id, so it was read as a reader code.',
+    '经本平台的调阅。没有此编号的用户，因此按院内系统的调阅人代码查询。',
+    'Accesses to vaults. No user has this id, so it was read as a reader code.',
   ],
   staff_log_elsewhere: [
     '工作人员日志，其中有未上链的通知书送达和拒绝记录。请向其所在机构查询。',

@@ -3,12 +3,15 @@ import { defineWords } from '../../core';
 export const pseudonymWords = defineWords({
   title: ['去标识化查询统计', 'Pseudonyms'],
   question: ['各机构查询了多少去标识化编号？', 'How many pseudonyms did each institution ask for?'],
-  note: ['计算方只能看到数量，看不到证件号码和去标识化编号。', 'An evaluator sees counts, never a number or a pseudonym.'],
+  note: [
+    '计算方只能看到数量，看不到证件号码和去标识化编号。',
+    'A pseudonym key holder sees counts, never a number or a pseudonym.',
+  ],
   month: ['月份', 'Month'],
-  noEvaluators: ['本网络尚未设立去标识化计算方。', 'This network has no evaluators.'],
+  noEvaluators: ['本网络尚未设立去标识化计算方。', 'This network has no pseudonym key holders.'],
   elsewhere: [
     '本机构不是去标识化计算方。查询数量由各计算方的审计员查看。',
-    'This institution is no evaluator. An auditor of an evaluator sees the counts.',
+    'This institution is no pseudonym key holder. An auditor of a key holder sees the counts.',
   ],
   none: ['本月没有查询。', 'No questions in this month.'],
   byInstitution: ['按机构', 'By institution'],
@@ -24,13 +27,13 @@ export const pseudonymWords = defineWords({
   peak: ['单日限额占用峰值', 'Busiest day, of the limit'],
   uncounted: (from: string, to: string) => [
     `本节点曾从备份恢复，缺少 ${from} 至 ${to} 的计数，请向其他计算方查询。`,
-    `Counts from ${from} to ${to} are missing: this node was restored from a backup. Ask another evaluator.`,
+    `Counts from ${from} to ${to} are missing: this node was restored from a backup. Ask another key holder.`,
   ],
   uncountedBefore: (to: string) => [
     `${to} 之前的计数可能缺失：本节点曾丢失数据，或当时尚未担任计算方。请向其他计算方查询。`,
-    `Counts before ${to} may be missing: this node lost its data, or was no evaluator yet. Ask another evaluator.`,
+    `Counts before ${to} may be missing: this node lost its data, or was no key holder yet. Ask another key holder.`,
   ],
-  evaluators: ['去标识化计算方', 'Evaluators'],
+  evaluators: ['去标识化计算方', 'Pseudonym key holders'],
   anyTwo: ['任意两家即可完成计算，单独一家无法识别任何人。', 'Any two suffice. One alone can name nobody.'],
   keys: ['密钥', 'Keys'],
   limits: ['每日限额', 'Limits of a day'],

@@ -97,6 +97,19 @@ export const reportWords = defineWords({
     `新增调阅 ${accesses} 次，重复 ${repeated} 次，未匹配患者 ${unassigned} 次，超期 ${old} 次，时间超前 ${waiting} 次。`,
     `${plural(accesses, 'new access', 'new accesses')}, ${repeated} repeated, ${unassigned} unassigned, ${old} too old, ${waiting} from the future.`,
   ],
+  takenBefore: (accesses: number, old: number, waiting: number) => [
+    `日志已接收：本节点现有其中的 ${accesses} 次调阅，另有超期 ${old} 次，时间超前 ${waiting} 次。首次应答丢失，新增次数无法统计。`,
+    `The log is taken: the node has ${plural(accesses, 'access', 'accesses')} of it; ${old} too old, ${waiting} from the future. The first answer was lost, so the number of new ones is not known.`,
+  ],
+  replacedBefore: [
+    '记录已更正。首次应答丢失，更正条数无法统计。',
+    'The lines are replaced. The first answer was lost, so their number is not known.',
+  ],
+  changesUnknown: ['首次应答丢失，更正条数无法统计。', ' The first answer was lost, so the number of corrections is not known.'],
+  sentBefore: (compared: number, lacking: number) => [
+    `漏报记录已补传。共核对 ${count(compared)} 次调阅，仍缺 ${lacking} 次。`,
+    `The lines are sent. ${plural(compared, 'access', 'accesses')} compared: ${lacking} still missing.`,
+  ],
   unreadable: (n: number) => [`有 ${n} 行无法识别，未予接收。`, `Unreadable and not taken: ${plural(n, 'line')}.`],
   reason: ['原因', 'Reason'],
   saveUnreadable: ['下载无法识别的行', 'Save the unreadable lines'],
@@ -164,7 +177,7 @@ export const staffColumnWords = defineWords({
   login: ['登录名', 'Login'],
   name: ['姓名', 'Name'],
   department: ['科室', 'Department'],
-  member: ['成员', 'Member'],
+  member: ['用户', 'User'],
   since: ['接手日期', 'Since'],
   number: ['证件号码', 'Number'],
 });

@@ -5,7 +5,7 @@ import { defineWords } from '../../core';
 export const topicWords = defineWords({
   other: ['其他查询', 'another question'],
   audit: ['调阅记录', 'list of accesses'],
-  own: ['本人查看', "the person's own look"],
+  own: ['本人查看', "the person's own access"],
   cover: ['保障情况', 'cover'],
   preview: ['赔付试算', 'preview of payouts'],
   policies: ['保单', 'policies'],

@@ -58,7 +58,7 @@ export const words = defineWords({
   institutionQuestion: ['一家机构调阅了什么，哪些被拒绝？', 'What did an institution access, and what was refused?'],
   institution: ['机构', 'Institution'],
   list: ['查询内容', 'List'],
-  member: ['成员', 'Member'],
+  member: ['用户', 'User'],
   about: ['对象', 'About'],
   step: ['事项', 'Step'],
   block: ['区块', 'Block'],
@@ -75,7 +75,7 @@ export const words = defineWords({
   noneRefused: ['未查到此期间被拒绝的调阅。', 'No refused access was found in this period.'],
   openQuestion: ['查看查询内容', 'What was asked'],
   searchClaims: ['证件号码、住院号、保单号、理赔号或金额', 'ID number, stay number, policy, claim or amount'],
-  filterAccesses: ['机构、成员、用途、病历、理赔号或结果', 'Institution, member, purpose, record, claim or outcome'],
+  filterAccesses: ['机构、用户、用途、病历、理赔号或结果', 'Institution, user, purpose, record, claim or outcome'],
   filtered: (text: string) => [`仅列出符合“${text}”的记录。`, `Only rows that match "${text}" are listed.`],
   noMatch: ['没有符合条件的记录，请核对搜索内容。', 'Nothing matches. Check what you typed.'],
   tooManyClaims: ['符合条件的理赔过多，请改用证件号码或理赔号搜索。', 'Too many claims match. Search for a person or a claim.'],
@@ -88,7 +88,7 @@ export const words = defineWords({
   recorded: ['本次查询已留痕', 'Your question is recorded too'],
   recordedAt: (height: number) => [
     `区块 ${count(height)} 记有机构、人员和时间，不含查询对象。`,
-    `Block ${count(height)}: which institution, which member, when. Not about whom you asked.`,
+    `Block ${count(height)}: which institution, which user, when. Not about whom you asked.`,
   ],
   notProved: ['不能证明的事项', 'What it does not prove'],
   outside: [
@@ -131,7 +131,10 @@ export const words = defineWords({
     `that hospitals have corrected ${n} of these rows.`,
   ],
   lacksStaff: (n: number) => [`来自本机构工作人员日志的 ${n} 条记录。`, `${plural(n, 'row')} of this institution's staff log.`],
-  lacksPersons: (n: number) => [`程序是代谁调阅的（${n} 条）。`, `the persons for whom a program read, ${plural(n, 'row')}.`],
+  lacksPersons: (n: number) => [
+    `程序是代谁调阅的（${n} 条）。`,
+    `the persons for whom an automatic access was made, ${plural(n, 'row')}.`,
+  ],
   lacksBill: (name: string) => [
     `对${name}一份账单的调阅，可由其经办人出具证据。`,
     `accesses to a bill of ${name}. Its clerk can prove them.`,
@@ -146,7 +149,7 @@ export const consentWords = defineWords({
   form: ['授权书编号', 'Form'],
   clerk: ['经办人', 'Taken down by'],
   lists: ['名单登记', 'By agreed list'],
-  recordedIn: ['本次查看登记于区块', 'Your look is in block'],
+  recordedIn: ['本次查看登记于区块', 'Your access is in block'],
   noForm: [
     '本机构没有这份授权书。请向见证机构查询；凭一次性授权码办理的，见其工作人员日志。',
     'No form of this consent is kept here. Ask the institution that confirmed it. For a one-time code, see its staff log.',

@@ -22,7 +22,7 @@ import { ErasureTask } from '../erasure/request';
 import { InsuredIn, useHome } from '../regions/insured_in';
 import { Consents } from './consents';
 import { askCover, Cover } from './cover';
-import { PrintedBy } from './documents';
+import { NameOnPaper, PrintedBy } from './documents';
 import { Letters } from './letters';
 import { PhoneTask } from './phone';
 import { listAddress, StayOnce } from './stay';
@@ -85,6 +85,7 @@ function Tasks({ person }: ForPerson) {
       <div class="no-print">
         <Tabs value={task} onChange={setTask} options={tasksHere().map((one) => [one, taskWords[one]])} />
       </div>
+      {(task === 'erasure' || task === 'accesses') && <NameOnPaper />}
       {task === 'cover' && <InsuredIn choice={choice} />}
       {task === 'cover' && !isPending && <Cover person={person} of={cover} home={home} />}
       {task === 'letters' && <Letters of={letters} />}

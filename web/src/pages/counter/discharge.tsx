@@ -35,7 +35,7 @@ import {
 } from '../../ui';
 import { type HomeChoice, InsuredIn, useHome } from '../regions/insured_in';
 import { regionWords } from '../regions/words';
-import { BillHead, Faults, faultsOf, type Step, Warnings } from './bill';
+import { BillHead, Faults, faultsOf, isRepeated, type Step, Warnings } from './bill';
 import { draftWords, type SentBill, SentBillActions, SentBills } from './drafts';
 import { FILE_MIB_MAX } from './papers';
 import { type Content, PatientsShare, PreviewNote, Settle, type Settled, sendFile } from './preview';
@@ -216,12 +216,14 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
   );
 }
 
-function Reported({ reports }: { reports: Map<Checked, Report> }) {
+function Reported({ reports, saysRepeated }: { reports: Map<Checked, Report>; saysRepeated: boolean }) {
   const discharges = [...reports.values()].flatMap((one) => one.discharges);
   const taken = discharges.filter(({ outcome }) => outcome !== 'rejected');
   const [open, setOpen] = useState(discharges.length === 1 ? taken[0] : undefined);
   const remark = (row: Row) =>
-    [row.corrected && settleWords.corrected, row.repeated && reportWords.repeated, row.message].filter(Boolean).join(' ');
+    [row.corrected && settleWords.corrected, saysRepeated && row.repeated && reportWords.repeated, row.message]
+      .filter(Boolean)
+      .join(' ');
   if (open)
     return (
       <>
@@ -355,6 +357,8 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   };
   if (only && [...only.faults, ...(preview.data?.faults ?? [])].some(({ code }) => code === 'earlier_version'))
     return <Superseded bill={only} next={<OtherBill sent={files[0]?.sent} isNext onFiles={onFiles} />} />;
+  // After a lost answer, the node calls the clerk's own request a repeat.
+  const saysRepeated = !write.wasOpen || bills.some(isRepeated);
   if (settled)
     return (
       <Settlement
@@ -363,7 +367,9 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
         preview={preview.data}
         remark={
           settled.repeated && !settled.message?.includes("the patient's name")
-            ? reportWords.repeated
+            ? saysRepeated
+              ? reportWords.repeated
+              : undefined
             : settled.message && remarkOf(settled.message)
         }
       />
@@ -372,7 +378,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
     return (
       <>
         <Skipped files={files.map((file) => ({ ...file, ...reports.get(file) }))} />
-        <Reported reports={reports} />
+        <Reported reports={reports} saysRepeated={saysRepeated} />
       </>
     );
   const isOtherPatient = preview.data?.notes.some(({ code }) => code === 'reverses_other_person');
@@ -389,19 +395,12 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
       {settles && <InsuredIn choice={choice} isReported={only?.report !== 'new'} />}
       <div class="counter-columns">
         <Findings files={files} home={home} only={only} preview={preview} />
-        <Panel title={only && dueTitle(Boolean(previewed), isCorrection)} padded>
+        <Panel title={only && !isRepeated(only) && dueTitle(Boolean(previewed), isCorrection)} padded>
           {only && <PatientsShare bill={only} preview={previewed} />}
           <WriteState write={write} sent={selectedText(only)} />
           {isPending && <p>{regionWords.askFirst}</p>}
           {settles && !isPending && (
-            <Settle
-              home={home}
-              content={content}
-              isCorrection={isCorrection}
-              hasFaults={waits}
-              write={write}
-              onSettled={setSettled}
-            />
+            <Settle home={home} content={content} report={only?.report} hasFaults={waits} write={write} onSettled={setSettled} />
           )}
           {bills.length > 0 && !choice.typed.region && !(settles && only?.report !== 'new') && (
             <WriteButton write={write} class={settles ? '' : 'main'} onClick={() => write.run(report)}>

@@ -1,7 +1,8 @@
 // What the counter prints for a patient to sign or to keep.
 
+import { useState } from 'preact/hooks';
 import { config, dayRange, dayTime, defineWords, now, session, useStore } from '../../core';
-import { printing } from '../../ui';
+import { printing, TextField } from '../../ui';
 import { LetterText, scopeText } from '../person/parts';
 import { words as personWords } from '../person/words';
 import type { Bill } from './bill';
@@ -72,6 +73,21 @@ const Heading = ({ title, rows }: { title: string; rows: Row[] }) => (
     </dl>
   </div>
 );
+
+/** A node does not know a person's name from the number, so the clerk types it for the paper, or writes it there. */
+export function NameOnPaper() {
+  const [name, setName] = useState('');
+  return (
+    <>
+      <div class="fields no-print">
+        <TextField label={documentWords.nameOnForm} value={name} onChange={setName} />
+      </div>
+      <p class="strong only-print">
+        {documentWords.name} {name.trim() || '_'.repeat(20)}
+      </p>
+    </>
+  );
+}
 
 /** On paper only: where, by whom and when it was printed. */
 export function PrintedBy() {

@@ -75,14 +75,15 @@ export function PreviewNote({ bill, preview, home }: { bill: Bill; preview: Load
 type SettleProps = {
   content?: Content;
   home?: Home;
-  isCorrection: boolean;
+  report?: string;
   hasFaults: boolean;
   write: Write;
   onSettled: (answer: Settled) => void;
 };
 
 /** It names no version of the bill: whoever selects a file here has not seen the reported one. */
-export function Settle({ content, home, isCorrection, hasFaults, write, onSettled }: SettleProps) {
+export function Settle({ content, home, report, hasFaults, write, onSettled }: SettleProps) {
+  const isCorrection = report === 'correction';
   const query = { wait_ms: home ? HOME_WAIT_MS : WAIT_MS, ...home };
   const settle = (client: Client) => sendFile(client, withQuery('/v1/counter/settle', query), content).then(onSettled);
   return (
@@ -90,7 +91,7 @@ export function Settle({ content, home, isCorrection, hasFaults, write, onSettle
       {isCorrection && <p class="small soft">{settleWords.moneyFollows}</p>}
       {hasFaults && <p class="small soft">{settleWords.faultsAdvice}</p>}
       <WriteButton write={write} class={hasFaults ? '' : 'main'}>
-        {isCorrection ? settleWords.correct : settleWords.settle}
+        {isCorrection ? settleWords.correct : report === 'repeated' ? settleWords.openSettlement : settleWords.settle}
       </WriteButton>
     </Form>
   );

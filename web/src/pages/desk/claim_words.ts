@@ -13,11 +13,11 @@ export const words = defineWords({
     `尚未签署：${doubts}如确认无误，请再次签署。`,
     `Nothing was signed: ${doubts}If your decision is right as it is, sign again.`,
   ],
-  doubts: (n: number) => [`${n} 处疑点待确认`, `${plural(n, 'doubt')} to clear`],
+  doubts: (n: number) => [`${n} 处疑点待确认`, `${plural(n, 'referral reason')} to clear`],
   letterWaits: (state: string) => [`${state}，通知书待送达`, `${state}; a letter is due`],
   changed: ['这笔理赔已有新进展。', 'This claim has changed since you opened it.'],
   openAgain: ['重新打开', 'Open again'],
-  nextCase: ['下一件', 'Next case'],
+  nextCase: ['下一件', 'Next task'],
 
   secondsLater: (n: number) => (n < 0.005 ? ['即时', 'at once'] : [`+${n.toFixed(2)} 秒`, `+${n.toFixed(2)} s`]),
   reported: ['医院上报', 'Reported'],
@@ -36,7 +36,7 @@ export const words = defineWords({
   diagnoses: ['诊断', 'diagnoses'],
   item: ['项目', 'Item'],
   itemClass: ['类别', 'Class'],
-  liability: ['责任', 'Liability'],
+  liability: ['责任', 'Coverage'],
   either: (a: string, b: string) => [`${a} 还是 ${b}？`, `${a} or ${b}?`],
   unclear: ['待确认', 'to be decided'],
   inCatalogue: ['医保目录内', 'in the catalogue'],
@@ -149,7 +149,7 @@ export const words = defineWords({
   ],
   expenseAdvice: [
     '认可费用：扣除其他方已付后计入该责任的金额。留空则按账单计算。',
-    'Eligible expense of a liability, after what others paid. If it is empty, the bill counts.',
+    'Eligible expense of a coverage, after what others paid. If it is empty, the bill counts.',
   ],
   expenseEntered: (name: string, sum: string) => [`人工认定：${name} ${sum}`, `Entered for ${name}: ${sum}`],
   aboveBill: ['认可费用合计超过了账单总额。', 'The expenses are more than the whole bill.'],
@@ -183,7 +183,7 @@ export const words = defineWords({
   requestBill: ['向医院调取账单', 'Request the bill'],
   noBillYet: [
     '账单尚未送达。如被保险人未授权程序调阅，须由理赔员调取。',
-    'The bill has not arrived. If the consent lets no program read, an adjuster requests it.',
+    'The bill has not arrived. If the consent allows no automatic access, an adjuster requests it.',
   ],
   programWaits: [
     '程序可能在等待先赔付的保单（最长三天）。转人工后不再等待。',

@@ -45,7 +45,7 @@ export const shortReasons = defineWords({
   diagnosis_ambiguous: ['诊断编码待确认', 'ambiguous diagnosis'],
   diagnosis_excluded: ['涉及除外诊断', 'excluded diagnosis'],
   diagnosis_unmapped: ['诊断编码无对照', 'diagnosis not in the code map'],
-  liability_by_person: ['该责任须人工审核', 'liability needs an adjuster'],
+  liability_by_person: ['该责任须人工审核', 'coverage needs an adjuster'],
   supplement_unusable: ['补充材料无法使用', 'unusable document'],
   amount_too_large: ['金额超出范围', 'amount out of range'],
   supplement_to_read: ['补充材料待阅', 'document to read'],

@@ -10,7 +10,7 @@ export const listWords = defineWords({
   noCases: ['没有需要人工处理的理赔，新案件会自动出现。', 'No claim waits for an adjuster. New ones appear by themselves.'],
   selectCase: [
     '请从左侧选择案件。打开账单会以您的名义记录在链上。',
-    'Select a case. Opening its bill is recorded on the chain in your name.',
+    'Select a task. Opening its bill is recorded on the chain in your name.',
   ],
   daysLeft: (n: number) => [`还剩 ${n} 天`, `${plural(n, 'day')} left`],
   dueToday: ['今天到期', 'due today'],
@@ -164,7 +164,7 @@ export const listWords = defineWords({
   since: ['列入时间', 'Since'],
   reason: ['原因', 'Reason'],
   listPolicy: ['保单列入人工审核', 'List the policy for manual review'],
-  stillChecking: ['节点仍在核对以往的赔款，可能还有待办。', 'The node is still checking earlier payouts, so cases may follow.'],
+  stillChecking: ['节点仍在核对以往的赔款，可能还有待办。', 'The node is still checking earlier payouts, so tasks may follow.'],
   unlist: ['恢复自动理算', 'Decide automatically again'],
 });
 
@@ -179,7 +179,7 @@ export const signingWords = defineWords({
 export const paymentWords = defineWords({
   ordered: ['已下指令', 'Ordered'],
   refused: ['银行拒付', 'Refused'],
-  paid: ['已支付，待上链', 'Paid, not posted yet'],
+  paid: ['已支付，待上链', 'Paid, not on the chain yet'],
   posted: ['已支付', 'Paid'],
   cancelled: ['已取消，未付款', 'Cancelled, not paid'],
   came_back: ['汇款被退回', 'Transfer came back'],

@@ -25,11 +25,11 @@ export const words = defineWords({
   ],
   lacksEvaluators: [
     '清单不完整：去标识化计算方无应答，部分年份未能查询。',
-    'Incomplete: the evaluators do not answer, so some years were not searched.',
+    'Incomplete: the pseudonym key holders do not answer, so some years were not searched.',
   ],
   lacksOldKey: [
     '清单不完整：本节点没有旧密钥，早期资料未能查询。',
-    'Incomplete: this node has no key for records from before the evaluators.',
+    'Incomplete: this node has no key for records from before the pseudonym key holders.',
   ],
   corrected: (n: number) => [
     `另有 ${n} 份资料已冲红或更正，可能不属于该患者，未列出。`,
@@ -85,7 +85,7 @@ export const words = defineWords({
     'Incomplete: this node lacks blocks of the month, so there may be more.',
   ],
   noAccesses: ['未查到该月的紧急调阅。', 'No emergency access was found in this month.'],
-  doctor: ['医生（成员编号）', 'Doctor (member id)'],
+  doctor: ['医生（用户编号）', 'Doctor (user id)'],
   accesses: ['调阅次数', 'Accesses'],
   records: ['资料份数', 'Records'],
   list: ['查看明细', 'List'],

@@ -150,7 +150,7 @@ export const remainWords = defineWords({
   ],
   hashes: [
     '用于防止就诊或票据重复赔付的哈希值，以及 0.4 及更早版本保存的费用明细和收款哈希值。持有节点密钥者可据此验证猜测的内容。',
-    "Keyed hashes that keep a stay or invoice from being paid twice, and those of charges and receipts that releases up to 0.4 stored. With the node's key, they confirm a guess.",
+    "Keyed hashes that keep a stay or invoice from being paid twice, and those of charges and payments that releases up to 0.4 stored. With the node's key, they confirm a guess.",
   ],
   disk: [
     '磁盘上的文件残留，直至所在机构更换存储密钥。',

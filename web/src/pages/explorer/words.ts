@@ -10,8 +10,8 @@ export const words = defineWords({
   ],
   badAddress: ['此网址不是有效的区块高度或编号，请在上方重新查询。', 'This address names no height or id. Search for it above.'],
   noSuchId: (digits: string) => [
-    `未找到以 ${digits} 开头且您有权查看的编号。查询区块、交易或成员，须输入完整的哈希或编号。`,
-    `No id that you may see begins with ${digits}. A block, a transaction or a member needs all its digits.`,
+    `未找到以 ${digits} 开头且您有权查看的编号。查询区块、交易或用户，须输入完整的哈希或编号。`,
+    `No id that you may see begins with ${digits}. A block, a transaction or a user needs all its digits.`,
   ],
   severalIds: ['多个编号以此开头，请选择', 'Several ids begin so. Choose one'],
   newest: ['最新区块', 'Newest blocks'],
@@ -55,7 +55,7 @@ export const words = defineWords({
     `Blocks below ${count(height)} are not searched yet.`,
   ],
   goOn: ['继续查询', 'Search further'],
-  belongsTo: (name: string) => [`该编号属于${name}或其成员。`, `This is the id of ${name} or of one of its members.`],
+  belongsTo: (name: string) => [`该编号属于${name}或其用户。`, `This is the id of ${name} or of one of its users.`],
   facts: ['链上记载的全部事实', 'All facts on the chain'],
   proves: [
     '证据文件可证明该操作及其结果，可离线验证。',

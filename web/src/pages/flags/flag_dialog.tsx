@@ -22,7 +22,7 @@ import {
 } from '../../core';
 import { Dialog, Facts, Loaded, Notice, storedReason, Table, Tabs, TextArea, WriteButton, WriteState } from '../../ui';
 import { OpenedRecords } from './opened_records';
-import { actWords, barWords, isUnnamed, staffName, stateWords, words } from './words';
+import { actWords, barWords, isUnnamed, ruleName, staffName, stateWords, words } from './words';
 
 type Flag = GetAnswer<'/v1/risk/flags/{id}'>;
 export type Result = 'confirmed' | 'unfounded';
@@ -121,7 +121,7 @@ function Finding({ flag }: { flag: Flag }) {
           [words.person, isEmergency && flag.accesses?.[0]?.person],
           [words.began, isEmergency && flag.from_ms && dayTime(flag.from_ms)],
           [words.records, listed(flag.records?.map(shortId) ?? [])],
-          [words.rule, !isEmergency && `${flag.rule} · ${words.version(flag.rules_version)}`],
+          [words.rule, !isEmergency && `${ruleName(flag.rule)} · ${words.version(flag.rules_version)}`],
           [words.due, !flag.closed_ms && dayTime(flag.due_ms)],
           [
             stateWords[flag.state],

@@ -20,7 +20,7 @@ import { type Column, Head, Id, Panel, Table, Tabs, WriteButton, WriteState } fr
 import { ActChip, type Chosen, CloseButtons, FlagDialog, type Result } from './flag_dialog';
 import { Report } from './report';
 import { Rules, type RulesInForce } from './rules';
-import { staffName, stateWords, words } from './words';
+import { ruleName, staffName, stateWords, words } from './words';
 
 type Row = GetAnswer<'/v1/risk/flags'>['flags'][number];
 type Shown = 'waiting' | Result;
@@ -35,7 +35,7 @@ function About({ row }: { row: Row }) {
   return (
     <>
       {staffName(row.member_name, row.member)}{' '}
-      <span class="soft">· {row.topic === 'staff' ? `${row.day} · ${row.rule}` : row.day}</span>
+      <span class="soft">· {row.topic === 'staff' ? `${row.day} · ${ruleName(row.rule)}` : row.day}</span>
     </>
   );
 }

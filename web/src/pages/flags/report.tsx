@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { amount, api, count, type GetAnswer, isKind, listed, money, today, useLoad } from '../../core';
 import { type Column, Empty, Loaded, Notice, Panel, Table, Tabs, TextField } from '../../ui';
-import { actWords, staffName, stateWords, words } from './words';
+import { ruleName, staffName, stateWords, words } from './words';
 
 type Answer = GetAnswer<'/v1/risk/report'>;
 type Counts = Answer['total'];
@@ -17,8 +17,7 @@ const STATES = ['confirmed', 'unfounded', 'open'] as const;
 const BARS_MAX = 8;
 
 const shareOf = ({ confirmed_percent }: Counts) => (confirmed_percent === null ? '–' : `${confirmed_percent}%`);
-const ruleRows = (report: Answer): Row[] =>
-  report.by_rule.map((one) => ({ ...one, key: one.rule, name: one.rule === 'emergency' ? actWords.emergency : one.rule }));
+const ruleRows = (report: Answer): Row[] => report.by_rule.map((one) => ({ ...one, key: one.rule, name: ruleName(one.rule) }));
 
 function groupsOf(report: Answer): Group[] {
   const members = report.by_member.map((one) => ({ ...one, key: one.member ?? '', name: staffName(one.name, one.member) }));

@@ -1,4 +1,4 @@
-import { defineWords, plural, shortId } from '../../core';
+import { defineWords, plural, shortId, wordFor } from '../../core';
 
 export const stateWords = defineWords({
   open: ['待核查', 'Open'],
@@ -11,6 +11,33 @@ export const actWords = defineWords({
   mark: ['标记', 'Mark'],
   emergency: ['紧急调阅', 'Emergency'],
 });
+
+/** By the ids of examples/risk/default.json, and of the flags that need no rule. */
+export const ruleWords = defineWords({
+  'empty-bed': ['疑似挂床住院', 'Days without treatment'],
+  'split-stay': ['疑似分解住院', 'Readmission soon after a discharge'],
+  'bed-days': ['床位费超住院天数', 'More bed fees than days'],
+  'ward-round-days': ['诊查费超住院天数', 'More ward round fees than days'],
+  'nursing-twice': ['护理费重复收费', 'Nursing charged twice'],
+  'only-women': ['限女性的诊断', 'Diagnosis only for women'],
+  'only-men': ['限男性的诊断', 'Diagnosis only for men'],
+  'only-newborns': ['限新生儿的诊断', 'Diagnosis only for newborns'],
+  albumin: ['白蛋白无适应症', 'Albumin without an indication'],
+  'swapped-bed': ['疑似串换床位项目', 'Bed billed under another code'],
+  'two-hospitals': ['同期两院住院', 'Stays at two hospitals at once'],
+  'many-persons': ['短时调阅多人病历', 'Records of many persons opened'],
+  'at-night': ['夜间调阅多人病历', 'Many records opened at night'],
+  'no-visit': ['无就诊关系调阅', 'Access without a visit'],
+  colleague: ['无就诊关系调阅同事病历', "Access to a colleague's record"],
+  'same-surname': ['无就诊关系调阅同姓人员病历', 'Access to a person of the same surname'],
+  'no-task': ['无业务关联调阅', 'Access without a task'],
+  'many-forms': ['短时登记大量表单', 'Many forms in a short time'],
+  sample: ['随机抽检', 'Random sample'],
+  emergency: ['紧急调阅', 'Emergency'],
+});
+
+/** A rule that the institution has written has no other name than its id. */
+export const ruleName = (id = '') => (id in ruleWords ? wordFor(ruleWords, id) : words.ownRule(id));
 
 export const barWords = defineWords({
   stop: [
@@ -46,19 +73,20 @@ export const words = defineWords({
   openClaim: ['打开理赔', 'Open the claim'],
   otherClaim: ['关联理赔', 'Other claim'],
   rule: ['规则', 'Rule'],
+  ownRule: (id: string) => [`自定规则“${id}”`, `Own rule “${id}”`],
   atRisk: ['风险金额', 'Amount at risk'],
   statedReason: ['医生填写的理由', "The doctor's reason"],
   records: ['调阅的病历', 'Opened records'],
-  accesses: (n: number) => [`操作明细（${n} 条）`, `What this member did (${plural(n, 'entry', 'entries')})`],
+  accesses: (n: number) => [`操作明细（${n} 条）`, `What this user did (${plural(n, 'entry', 'entries')})`],
   began: ['开始时间', 'Began'],
   onlySearched: ['该医生只查找了资料，未调阅。', 'The doctor searched, and opened no record.'],
-  unnamed: (id: string) => [`未登记姓名的成员（${id}）`, `Member without a name (${id})`],
-  whoNames: ['安全管理员可在“成员”页面补录姓名。', 'A security administrator enters names on the page Members.'],
+  unnamed: (id: string) => [`未登记姓名的用户（${id}）`, `User without a name (${id})`],
+  whoNames: ['安全管理员可在“用户”页面补录姓名。', 'A security administrator enters names on the page Users.'],
   onlyFirst: ['仅列出前 1,000 条。', 'The list has only the first 1,000.'],
   time: ['时间', 'Time'],
   person: ['证件号码', 'Person'],
   closedBy: ['办结人', 'Closed by'],
-  program: ['系统自动', 'the program'],
+  program: ['系统自动', 'automatic'],
   reason: ['核查意见', 'Reason'],
   reasonMissing: ['请填写核查意见。', 'Enter a reason.'],
   closeAs: (result: string) => [`按“${result}”办结`, `Close as ${result.toLowerCase()}`],
@@ -94,7 +122,7 @@ export const words = defineWords({
   notChecked: ['未能检查', 'Not checked'],
   byRule: ['按规则', 'By rule'],
   byHospital: ['按医院', 'By hospital'],
-  byMember: ['按办结人', 'By closing member'],
+  byMember: ['按办结人', 'By closing user'],
   hospital: ['医院', 'Hospital'],
   charts: ['图表', 'Charts'],
   tables: ['表格', 'Tables'],

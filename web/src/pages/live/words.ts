@@ -25,7 +25,7 @@ export const words = defineWords({
     `today ${count(all)}, refused ${count(refused)}`,
   ],
   noAccesses: ['今天还没有人调阅病历。每次调阅都会显示在这里。', 'Nobody has accessed a record today. Each access appears here.'],
-  program: ['程序', 'program'],
+  program: ['系统自动', 'automatic'],
   nothingPersonal: ['链上没有姓名、诊断和金额。', 'The chain has no names, diagnoses or amounts.'],
   verify: ['验证一份证据', 'Verify evidence'],
   institutions: (n: number) => [`${n} 家机构，同一条链`, `${plural(n, 'institution')}, one chain`],

@@ -15,6 +15,7 @@ import {
 } from '../../core';
 import { claimStateWords, Empty, Loaded, Notice, Tabs } from '../../ui';
 import { unbroken } from '../counter/shares';
+import { productOf } from '../counter/split';
 import { useCurrent } from './current';
 import { my } from './own_key';
 import { canReview, canWithdraw, LargeSum, LetterText } from './parts';
@@ -138,6 +139,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           {claim.insurer_name}
           {claim.filed_ms && ` · ${day(claim.filed_ms)}`}
         </h1>
+        <p class="soft">{productOf(claim)}</p>
         {letter?.payable_fen !== undefined && <LargeSum fen={letter.payable_fen} />}
         <p class={`strong ${isPaid ? 'ok' : toneOf(claim)}`}>{isPaid ? paid : progress}</p>
       </div>
@@ -167,7 +169,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           request="review"
           ids={[id]}
           question={words.reviewQuestion}
-          about={stayOf(claim)}
+          about={[productOf(claim), stayOf(claim)].filter(Boolean).join(' · ')}
           effect={words.reviewEffect}
           onDone={onChange}
         />
@@ -177,7 +179,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           request="withdraw"
           ids={[id]}
           question={words.withdrawQuestion}
-          about={stayOf(claim)}
+          about={[productOf(claim), stayOf(claim)].filter(Boolean).join(' · ')}
           effect={words.withdrawEffect}
           onDone={onChange}
         />
@@ -225,6 +227,7 @@ export function Claims({ revision, id }: { revision: number; id?: string }) {
                     <b>{one.insurer_name}</b>
                     <span class={`strong ${toneOf(one)}`}>{wordFor(claimStateWords, one.state)} ›</span>
                   </div>
+                  <p>{productOf(one)}</p>
                   {payoutOf(one)}
                   <p class="soft small">{stayOf(one) || words.inDoubt}</p>
                 </a>

@@ -119,7 +119,7 @@ export const words = defineWords({
   sentAway: ['您的账单已发往参保地，用于理赔', 'Your bill was sent to the region of your insurance'],
   openedLetter: (place: string) => [
     `程序调出了您的理赔通知书，供${place}的窗口或您的手机显示`,
-    `A program opened your letter, for the counter of ${place} or for your phone`,
+    `Your letter was opened automatically, for the counter of ${place} or for your phone`,
   ],
   askedFor: (who: string, what: string, why: string) => [
     `${who}想看您的${what}，用于${why}`,
@@ -158,7 +158,7 @@ export const words = defineWords({
   bill: ['住院账单', 'Hospital bill'],
   payout: ['赔付', 'Payout'],
   payment: ['付款', 'Payment'],
-  granted: ['应赔金额', 'Granted'],
+  granted: ['应赔金额', 'Approved'],
   setOff: ['抵扣此前多付给您的赔款', 'Set off: you got too much for another bill'],
   paidAbove: ['此前另已赔付', 'Paid above that'],
   allSetOff: ['赔款已全部用于抵扣此前的多付款', 'All of it was set off against an overpayment'],
@@ -302,7 +302,7 @@ export const purposeWords = defineWords({
 });
 
 export const readerWords = defineWords({
-  program: ['程序', 'A program'],
+  program: ['自动处理系统', 'An automatic system'],
   clinician: ['一位医务人员', 'A clinician'],
   claims_adjuster: ['一位理赔员', 'An adjuster'],
   auditor: ['一位审计人员', 'An auditor'],

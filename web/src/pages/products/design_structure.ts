@@ -45,8 +45,8 @@ export function addGroup(design: Design): number {
 export function addLiability(design: Design, isBenefit: boolean) {
   const id = design.liabilities.length + 1;
   let number = id;
-  while (design.liabilities.some((one) => one.name.en === `Liability ${number}`)) number++;
-  const name = { zh: `保险责任 ${number}`, en: `Liability ${number}` };
+  while (design.liabilities.some((one) => one.name.en === `Coverage ${number}`)) number++;
+  const name = { zh: `保险责任 ${number}`, en: `Coverage ${number}` };
   const pays = isBenefit
     ? { group: 0, benefit: { per: 'day' as const, amount: plainAmount(5000) } }
     : { group: addGroup(design), base: 'outside_catalogue' };

@@ -116,7 +116,7 @@ export const enrolWords = defineWords({
   paid: ['累计赔付', 'Paid so far'],
   limitLeft: ['剩余限额', 'Left of the limit'],
   paidUnder: (name: string) => [`已赔：${name}`, `Paid: ${name}`],
-  grantedUnder: (name: string) => [`按比例已计赔：${name}`, `Granted by the tiers: ${name}`],
+  grantedUnder: (name: string) => [`按比例已计赔：${name}`, `Approved by the tiers: ${name}`],
   preExistingUnder: (name: string) => [`其中既往症费用：${name}`, `Of these, pre-existing: ${name}`],
   expenseUnder: (name: string) => [`累计费用：${name}`, `Expenses: ${name}`],
 });

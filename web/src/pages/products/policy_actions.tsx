@@ -337,8 +337,7 @@ export function EndUnpaid({ product, onChanged }: { product: string; onChanged: 
       const body = { request_id: randomHex(16), reason: 'unpaid' as const, all: true, product: product || undefined, after };
       const page = await client.post('/v1/policies/end', { body });
       ended += page.policies.length;
-      // A repeat does not say where to go on, so the same page is asked again for what is left.
-      if (!page.repeated) after = page.next ?? null;
+      after = page.next ?? null;
     }
     onChanged();
     return () => words.cancelled(ended);

@@ -94,15 +94,15 @@ export const policyWords = defineWords({
 
   payee: ['变更领款人', 'Change the payee'],
   payeeNumber: ['新领款人的证件号码', "The new payee's ID number"],
-  formOfFirst: ['复核人无需填写。', 'The second member leaves it empty.'],
+  formOfFirst: ['复核人无需填写。', 'The second user leaves it empty.'],
   aboutPayee: [
     '须两人办理：经办人提出，另一位同事对同一保单输入同一号码后生效。变更适用于该被保险人在本公司的全部保单，续保后仍然有效。',
-    "This needs two members. A clerk enters the number, then a colleague enters the same one for this policy. It counts for all of the person's policies here, also for renewals.",
+    "This needs two users. A clerk enters the number, then a colleague enters the same one for this policy. It counts for all of the person's policies here, also for renewals.",
   ],
   setPayee: ['提交', 'Enter the payee'],
   payeeProposed: (payee: string) => [
     `已提出变更为 ${payee}，尚未生效。请另一位同事输入同一号码复核。`,
-    `${payee} is proposed. It counts when a second member enters the same number.`,
+    `${payee} is proposed. It counts when a second user enters the same number.`,
   ],
   payeeSet: (payee: string) => [`领款人已变更为 ${payee}。`, `The payee is now ${payee}.`],
 
@@ -115,7 +115,7 @@ export const policyWords = defineWords({
   preExistingSoFar: ['其中既往症', 'Of these, pre-existing'],
   paidSoFar: ['累计已赔', 'Paid so far'],
   balancesExist: ['该保单已有期初累计金额。', 'The policy has its opening balances already.'],
-  liability: (n: number) => [`第 ${n} 项责任`, `liability ${n}`],
+  liability: (n: number) => [`第 ${n} 项责任`, `coverage ${n}`],
   group: (n: number) => [`第 ${n} 组免赔额`, `deductible group ${n}`],
   openingPaid: (sum: string) => [`期初已赔 ${sum}`, `Paid before: ${sum}`],
 

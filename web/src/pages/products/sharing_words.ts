@@ -2,7 +2,7 @@ import { defineWords, plural } from '../../core';
 
 export const sharingWords = defineWords({
   shared: ['共保产品', 'Shared products'],
-  sharers: ['共保公司', 'Sharers'],
+  sharers: ['共保公司', 'Co-insurers'],
   lead: ['主承保公司', 'Lead insurer'],
   share: ['份额', 'Share'],
   signature: ['签字', 'Signature'],
@@ -10,13 +10,13 @@ export const sharingWords = defineWords({
   missing: ['未签字', 'missing'],
   aboutShared: [
     '共保产品须经每家共保公司签字。共保公司在此打开主承保公司送来的文件并签字；主承保公司在此打开签回的文件并发布。',
-    "Each sharer signs a shared product. A sharer opens the lead insurer's file here. The lead opens the signed file here and publishes it.",
+    "Each co-insurer signs a shared product. A co-insurer opens the lead insurer's file here. The lead opens the signed file here and publishes it.",
   ],
   openShared: ['打开共保文件', 'Open a shared product'],
-  saveForSharers: ['生成共保文件', 'Save a file for the sharers'],
+  saveForSharers: ['生成共保文件', 'Save a file for the co-insurers'],
   savedForSharers: [
     '文件已保存。各共保公司签字后，在产品列表下方的“共保产品”中发布。',
-    'The file is saved. When each sharer has signed it, publish it under Shared products, below the list of products.',
+    'The file is saved. When each co-insurer has signed it, publish it under Shared products, below the list of products.',
   ],
   noSharedFile: (name: string) => [
     `${name} 不是本链的共保文件，或已损坏。请重新选择。`,

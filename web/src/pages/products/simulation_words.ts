@@ -29,7 +29,7 @@ export const simulationWords = defineWords({
   uninsuredBills: ['不属任何人群的账单', 'Bills of no class'],
   bySize: ['按年度赔付', 'by payout'],
   byAge: ['按年龄', 'by age'],
-  byLiability: ['按责任', 'by liability'],
+  byLiability: ['按责任', 'by coverage'],
   unknownAge: ['年龄不详', 'not known'],
   size: (above: string, upTo: string) => {
     if (above === '0') return [`${upTo} 及以下`, `up to ${upTo}`];

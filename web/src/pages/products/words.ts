@@ -63,7 +63,7 @@ export const words = defineWords({
   enrolPerson: ['办理参保', 'Enrol a person'],
 
   terms: ['条款', 'Terms'],
-  liability: ['保险责任', 'Liability'],
+  liability: ['保险责任', 'Coverage'],
   limit: (unit: string) => [`年度限额（${unit}）`, `Limit (${unit})`],
   totalLimit: ['年度总限额', 'Total of a year'],
   policy_year: (mark: string) => (mark ? [`${mark} 年度费用`, `${mark}, a year`] : ['年度费用', 'Expenses, a year']),
@@ -127,7 +127,7 @@ export const words = defineWords({
     const [zh, en] = days ? [`，每次住院最多 ${days} 天`, `, at most ${plural(days, 'day')} of a stay`] : ['', ''];
     return [`每住院一天给付 ${sum}${zh}。`, `${sum} for each day in hospital${en}.`];
   },
-  notInClass: ['所选人群不含此项责任。', 'The selected class does not have this liability.'],
+  notInClass: ['所选人群不含此项责任。', 'The selected class does not have this coverage.'],
   paysFor: (expense: string, payout: string) => [`费用 ${expense}，赔付 ${payout}`, `${expense} of expenses pay ${payout}`],
   yearExpense: (unit: string) => [`一年的责任内费用（${unit}）`, `Covered expenses of a year (${unit})`],
   claimExpense: (unit: string) => [`单次理赔的责任内费用（${unit}）`, `Covered expenses of a claim (${unit})`],

@@ -36,11 +36,11 @@ export const regionWords = defineWords({
   showAccounts: ['查看各医院的合计', 'Show the sums of hospitals'],
   noAccounts: ['这段时间没有异地往来。', 'There is no account with another region for this time.'],
   hospitalUnknown: ['医院不详', 'Hospital not known'],
-  outdated: (time: string) => [`对方未答复，这是 ${time} 的合计。`, `The office did not answer. The sum is of ${time}.`],
-  silent: ['对方未答复。', 'The office did not answer.'],
+  outdated: (time: string) => [`对方未答复，这是 ${time} 的合计。`, `The clearing centre did not answer. The sum is of ${time}.`],
+  silent: ['对方未答复。', 'The clearing centre did not answer.'],
   mayLack: [
     '结算中心有部分就诊查不到所属医院，合计可能不全。',
-    'The office has stays whose hospital it does not know, so the sum may be incomplete.',
+    'The clearing centre has stays whose hospital it does not know, so the sum may be incomplete.',
   ],
   noteTransfer: (sum: string) => [`登记转账 ${sum}`, `Note the transfer of ${sum}`],
   noted: (sum: string, reference: string) => [
@@ -50,26 +50,26 @@ export const regionWords = defineWords({
   rest: (sentence: string) => [`尚余差额：${sentence}`, `Still open: ${sentence}`],
   differs: (stay: string, credited: string, listed: string) => [
     `就诊 ${stay} 应付医院 ${credited}，对账单却为 ${listed}。如持续不符，请联系结算中心。`,
-    `Stay ${stay} was credited ${credited}, but the accounts have ${listed}. If this lasts, ask the office.`,
+    `Stay ${stay} was credited ${credited}, but the accounts have ${listed}. If this lasts, ask the clearing centre.`,
   ],
   referenceUsed: ['该流水号已经登记过。', 'This reference is noted already.'],
 
   directory: ['地区名录', 'Regions'],
   directoryNote: [
     '由医保局发布。设有异地结算中心的地区才能接收账单。',
-    'The bureau publishes this directory. Only a region with an office takes bills.',
+    'The bureau publishes this directory. Only a region with a clearing centre takes bills.',
   ],
   noDirectory: ['医保局尚未发布地区名录。', 'The bureau has published no directory of regions.'],
   code: ['行政区划代码', 'Code'],
   region: ['地区', 'Region'],
   chain: ['链标识', 'Chain'],
-  office: ['异地结算中心', 'Office'],
+  office: ['异地结算中心', 'Clearing centre'],
   noOffice: ['未设立', 'none'],
   waiting: (n: number) => [
-    `${n} 次就诊尚待参保地受理，详见“未结事项”。`,
-    `${plural(n, 'stay waits', 'stays wait')} for another region. See the open points under Stays.`,
+    `${n} 次就诊尚待参保地受理，详见住院记录的“待办”。`,
+    `${plural(n, 'stay waits', 'stays wait')} for another region. See the tasks under Stays.`,
   ],
-  saveEntry: ['导出本中心的名录条目', "Save this office's entry"],
+  saveEntry: ['导出本中心的名录条目', "Save this clearing centre's entry"],
   saveDirectory: ['导出名录', 'Save the directory'],
   selectDirectory: ['发布新名录', 'Publish a new directory'],
   notDirectory: [
