@@ -33,10 +33,6 @@ std::string explain(const Product& product, const ClaimPayload& payload, const D
 std::string explain_money(const Product& product, const GrantFacts& grant, const Decision& decision,
                           Language language);
 
-/// The text that a person wrote for the claimant: the reasons of the ruling and of each refused
-/// item. Empty without a ruling.
-std::string said_by_person(const std::optional<Ruling>& ruling, const ClaimPayload& payload);
-
 /// The outcome in a few words, without amounts: "papers are missing", "需要补充材料".
 std::string outcome_text(Outcome outcome, Language language);
 
