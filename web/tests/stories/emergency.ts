@@ -12,9 +12,13 @@ async function reviewFlag(person: string, summary: string) {
   const page = await signIn(officer, '#/flags');
   await page.getByRole('cell', { name: `User without a name (${member.slice(0, 8)})` }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('row', { name: new RegExp(`${summary.slice(0, 8)}.*received`) }).waitFor();
+  // The first answer was lost, so the doctor's page opened the record again.
+  await dialog
+    .getByRole('row', { name: new RegExp(`${summary.slice(0, 8)}.*received`) })
+    .nth(1)
+    .waitFor();
   await see(page, person);
-  assert.deepEqual([await dialog.locator('tbody tr').count(), await dialog.getByRole('link').count()], [2, 0]);
+  assert.deepEqual([await dialog.locator('tbody tr').count(), await dialog.getByRole('link').count()], [3, 0]);
   await dialog.getByRole('button', { name: 'Unfounded' }).click();
   await page.getByLabel('Reason').fill('抢救记录属实');
   await check(page, 'flag-emergency');

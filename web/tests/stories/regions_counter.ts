@@ -63,7 +63,7 @@ lossyStory('office and hospital have the same account, and the hospital notes th
   await see(page, /55,200.00 in all are noted, with reference BANK-0072/);
 });
 
-lossyStory('a stay that is sent while the office is away is an open point', async () => {
+lossyStory('a stay that is sent while the office is away is a task', async () => {
   const page = await visit('chengdu/hospital-a');
   await net.call('stop_home');
   await selectFile(page, 'later-stay.json');

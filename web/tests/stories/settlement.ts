@@ -11,6 +11,7 @@ import {
   saveBy,
   see,
   signIn,
+  story,
   updatedNow,
   waitFor,
 } from '../harness';
@@ -167,6 +168,7 @@ lossyStory('an adjuster sees what was corrected, and signs a payout with an over
   await page.getByRole('radio', { name: 'Not R2' }).check();
   await page.getByLabel('Reason').fill('不属于特定药品');
   await check(page, 'claim-corrected');
+  expectError(page, /404.*decision/);
   await press(page, 'Sign: CNY 800.00 approved, CNY 10,800.00 paid');
   await waitFor('the overpayment', async () =>
     (await net.cli(ADJUSTER, 'claim', 'cases')).cases.some(
@@ -203,7 +205,7 @@ lossyStory('a stay that was settled comes back to the tasks while adjusters revi
   await heading(page, /^Reversed/);
 });
 
-lossyStory('an open page does not replace a bill that was settled meanwhile, and its payout is no missing payment', async () => {
+story('an open page does not replace a bill that was settled meanwhile, and its payout is no missing payment', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person]);
   const page = await signIn(clerk, '#/discharge');

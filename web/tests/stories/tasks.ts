@@ -86,11 +86,11 @@ lossyStory('an amount above the bill is recorded only after its facts, and the j
   await press(page, 'Another amount');
   await page.getByLabel('Actual amount').fill('6000');
   expectError(page, /409|422/);
-  await press(page, /^Let go/);
+  await press(page, /^Check out/);
   await press(page, 'Not now');
   await see(page, 'Not confirmed');
   assert.deepEqual((await net.get(CLERK, `/v1/journal?stay=${stay}`)).entries, []);
-  await press(page, /^Let go/);
+  await press(page, /^Check out/);
   await press(page, 'I have checked it: record the amount');
   await press(page, 'Record: CNY 1,000.00 paid back');
   await see(page, 'Nothing is open');
