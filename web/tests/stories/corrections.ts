@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { check, expectError, type Json, lossyStory, net, press, see, signIn, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
@@ -104,4 +105,30 @@ lossyStory('after a wrong person, a clerk records the refund of each person', as
   // The insurer takes the 2,800.00 that it had paid by bank.
   await see(page, 'The wrongly named person still gets 200.00');
   await check(page, 'two-persons');
+});
+
+lossyStory('a stay that was settled comes back to the tasks while adjusters review its payout', async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const clerk = 'hospital-a-registrar';
+  const bill = await net.call('support.insured_stays.settled_bundle', 421, person, [['自费材料', 30000, 'C']], {});
+  const [, { stay, payers, due_now_fen }] = await net.post(clerk, '/v1/counter/settle?wait_ms=30000', bill);
+  await net.post(clerk, `/v1/stays/${stay}/leave`, { paid_fen: due_now_fen });
+  const isListed = async () => (await net.get(clerk, '/v1/stays?state=open')).stays.some((one: Json) => one.id === stay);
+  await waitFor('the stay has no task', async () => !(await isListed()));
+  await net.cli('bureau-officer', 'claim', 'request-review', payers[0].claim, '--reference', '复核申请-0421');
+  await waitFor('the stay is listed again', isListed);
+  const page = await signIn(clerk, '#/stays');
+  await press(page, 'Tasks');
+  await page.getByRole('row', { name: /00421.*Manual review/ }).click();
+  await page.getByRole('heading', { name: /Adjusters are reviewing 1 payout/ }).waitFor();
+  await page.getByRole('row', { name: /decided earlier.*Manual review/ }).waitFor();
+  assert.equal(await page.getByText(/Nothing is open|^Agreed$|pays this part first/).count(), 0);
+
+  await press(page, 'Reverse the bill');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Reverse .*00421/ })
+    .click();
+  await page.getByRole('heading', { name: /^Reversed/ }).waitFor();
 });

@@ -191,6 +191,7 @@ lossyStory('a clerk checks, reports and corrects a discharge, and the patient re
   await see(page, 'has no class');
   await check(page, 'counter-check');
   await press(page, 'Only report');
+  await page.getByRole('button', { name: 'Letters and consents' }).waitFor();
   await see(page, 'Needs a document');
   // Its answer was lost, which does not make the bill one that was reported before.
   assert.equal(await page.getByText('reported before').count(), 0);

@@ -29,20 +29,20 @@ async function reviewFlag(person: string, summary: string) {
 
   await page.getByRole('link', { name: 'Emergency accesses' }).click();
   await press(page, /^List$/);
-  await see(page, '2 emergency accesses.');
+  await see(page, '3 emergency accesses.');
   await see(page, summary.slice(0, 8));
   assert.equal(await page.getByRole('link', { name: summary.slice(0, 8) }).count(), 0);
 }
 
 async function listAndSave(summary: string) {
   const page = await signIn('bureau-auditor', '#/emergencies');
-  await press(page, 'List all 2');
-  await see(page, '2 emergency accesses.');
+  await press(page, 'List all 3');
+  await see(page, '3 emergency accesses.');
   await check(page, 'emergency-accesses');
   const rows = readFileSync(await saveBy(page, 'Save as CSV'), 'utf8')
     .split('\r\n')
     .filter((row) => row.includes(',Emergency access,'));
-  assert.equal(rows.length, 2);
+  assert.equal(rows.length, 3);
   assert.match(rows[0] ?? '', new RegExp(`^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d,.*,${summary},.+,received,`));
   const files = unzipSync(readFileSync(await saveBy(page, 'Save the evidence')));
   const text = (name: string) => new TextDecoder().decode(files[name]);

@@ -177,34 +177,6 @@ lossyStory('an adjuster sees what was corrected, and signs a payout with an over
   );
 });
 
-lossyStory('a stay that was settled comes back to the tasks while adjusters review its payout', async () => {
-  const person = net.newPerson();
-  await net.enrol([person]);
-  const page = await signIn(CLERK, '#/discharge');
-  await selectBill(page, 321, person, [['自费材料', 30000, 'C']]);
-  await enterOn(page, /^Settle$/);
-  await enterOn(page, /Check out/);
-  await heading(page, /Nothing is open/);
-  const [{ id, claims }] = (await net.cli(CLERK, 'stay', 'list', '--person', person)).stays;
-  const isListed = async () => (await net.get(CLERK, '/v1/stays?state=open')).stays.some((one: Json) => one.id === id);
-  await waitFor('the stay has no task', async () => !(await isListed()));
-  await net.cli('bureau-officer', 'claim', 'request-review', claims[0].claim, '--reference', '复核申请-0321');
-  await waitFor('the stay is listed again', isListed);
-  await menu(page, 'Stays');
-  await press(page, 'Tasks');
-  await row(page, /00321.*Manual review/).click();
-  await heading(page, /Adjusters are reviewing 1 payout/);
-  await row(page, /decided earlier.*Manual review/).waitFor();
-  assert.equal(await page.getByText(/Nothing is open|^Agreed$|pays this part first/).count(), 0);
-
-  await press(page, 'Reverse the bill');
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Reverse .*00321/ })
-    .click();
-  await heading(page, /^Reversed/);
-});
-
 story('an open page does not replace a bill that was settled meanwhile, and its payout is no missing payment', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person]);
