@@ -91,7 +91,7 @@ const proseOf = (source: string) =>
 
 test("the texts use the trade's words", () => {
   // The others repeat or translate sentences of evidence files and of the node.
-  const isOwn = (file: string) => !/^(verify|worker|ui\/chinese)\/|problem_words|simulation_warnings/.test(file);
+  const isOwn = (file: string) => !/^(verify|worker)\/|simulation_warnings/.test(file);
   const texts = readdirSync('web/src', { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.tsx?$/.test(file) && isOwn(file))
     .flatMap((file) => proseOf(readFileSync(`web/src/${file}`, 'utf8')).map((text) => ({ file, text })));
