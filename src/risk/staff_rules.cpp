@@ -123,7 +123,7 @@ contracts::BothLanguages what_member_did(const Rule& rule, std::size_t count) {
             days + "天内未在其科室就诊。",
         "opened records of " +
             (is_colleague ? counted_noun(count, "colleague") : persons + " with the same surname") +
-            " who had no visit in the member's department" + within};
+            " who had no visit in the user's department" + within};
   }
   const std::string most = std::to_string(rule.most);
   const std::string limit_zh =
@@ -153,7 +153,7 @@ contracts::BothLanguages staff_sentence(const Rule& rule, const StaffExcess& exc
   contracts::BothLanguages out = what_member_did(rule, excess.count);
   out.zh = date + " " + from + (from == to ? "" : "至" + to) + "，该人员" + out.zh;
   out.en = "On " + date + (from == to ? " at " + from : " from " + from + " to " + to) +
-           " this member " + out.en;
+           " this user " + out.en;
   if (rule.because) {
     out.zh.append(rule.because->zh).append(rule.because->zh.ends_with("。") ? "" : "。");
     out.en.append(" ").append(rule.because->en);

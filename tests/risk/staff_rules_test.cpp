@@ -44,7 +44,7 @@ TEST_CASE("persons_read counts different persons in less than its minutes") {
   CHECK(found.count == 4);
   CHECK(found.numbers == std::set<std::string>{"0", "1", "2", "605", "606", "607", "608"});
   CHECK(found.sentence.en.starts_with(
-      "On 2026-12-03 from 10:05 to 10:08 this member opened records of 4 persons."));
+      "On 2026-12-03 from 10:05 to 10:08 this user opened records of 4 persons."));
 }
 
 TEST_CASE("accesses across midnight belong to the day on which they began") {

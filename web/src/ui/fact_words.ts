@@ -68,7 +68,7 @@ export const factWords = defineWords({
   next: ['下一步', 'Next'],
   bureau: ['医保局', 'Bureau'],
   death_recorded: ['链上最新身故记录', 'Newest death on the chain'],
-  reported: ['报送内容', 'Reported'],
+  reported: ['报送的身故日期', 'Reported date of death'],
   registered: ['现有登记', 'In the register'],
   reported_by: ['报送方', 'Reported by'],
   change: ['变更', 'Change'],

@@ -10,6 +10,7 @@ import {
   type Problem,
   refreshCounts,
   type StaffTask,
+  shortId,
   useKept,
   useLoad,
   useWrite,
@@ -27,7 +28,11 @@ export const titleOfTask = ({ kind }: { kind: string }) => wordFor(kindWords, ki
 
 /** Numbers and names stay as they are. */
 export const TaskLabel = ({ of: { label } }: { of: { label: string } }) => (
-  <span translate={false}>{wordFor(valueWords, label).replace(/ decision (\d+)$/, (_, n) => ` ${words.decision(n)}`)}</span>
+  <span translate={false}>
+    {wordFor(valueWords, label)
+      .replace(/^[0-9a-f]{12}\b/, shortId)
+      .replace(/ decision (\d+)$/, (_, n) => ` ${words.decision(n)}`)}
+  </span>
 );
 
 const Advice = ({ task }: { task: StaffTask }) => (

@@ -100,7 +100,7 @@ export function judge(file: GivenFile, genesis: GivenFile): Judgement {
 const OF_PART: Record<number, Texts> = {
   139: {
     en: "Complete: for one visit. The signed statement above counts the visits and names what the whole file lacks. This part leaves out hospitals' own systems, accesses to bills without a claim, and staff of an authority.",
-    zh: '是否完整：就一次就诊而言完整。就诊次数及整份文件未列入的内容见上方签名声明。本部分不含院内系统中的访问、对未立案账单的访问及医保或监管人员的查阅。',
+    zh: '是否完整：就一次就诊而言完整。就诊次数及整份文件未列入的内容见上方签名声明。本部分不含院内系统中的调阅、对未立案账单的调阅及医保或监管人员的查阅。',
   },
   140: {
     en: 'Complete: for one pseudonym. The signed statement above names what the whole file lacks.',

@@ -92,7 +92,7 @@ export const words = {
     'Read it out group by group. All 16 groups (64 digits) must match.',
   ),
   oldDenials: both(
-    '本链升级到协议版本 2 之前，不登记机构对本机构人员的拒绝访问。',
+    '本链升级到协议版本 2 之前，不登记机构对本机构人员的拒绝调阅。',
     'Before this chain changed to protocol version 2, it did not record what an institution refused to its own members.',
   ),
   lateDeadlines: both(
@@ -118,7 +118,7 @@ export const words = {
   calculation: (liability: number, invoice: number | null, [covered, byTiers, paid]: string[]) =>
     both(
       `保险责任 ${liability}，${invoice ? `票据 ${invoice}` : '定额给付'}：责任内费用 ${covered}，按免赔额与比例 ${byTiers}，限额内 ${paid}。`,
-      `Liability ${liability}, ${invoice ? `invoice ${invoice}` : 'fixed benefit'}: ${covered} covered, ${byTiers} by deductible and tiers, ${paid} after limits.`,
+      `Coverage ${liability}, ${invoice ? `invoice ${invoice}` : 'fixed benefit'}: ${covered} covered, ${byTiers} by deductible and tiers, ${paid} after limits.`,
     ),
 };
 
@@ -192,7 +192,7 @@ export const rowWords = {
   noRequest: both('申请不在本文件中', 'the request is not in this file'),
   refused: both('被拒绝：', 'refused: '),
   mismatch: both('已接收，但与登记病历不符，来自', 'received, but not the registered record, from '),
-  program: both('程序', 'program'),
+  program: both('系统自动', 'automatic'),
   denied: both('已拒绝', 'refused'),
   local: both('已调阅', 'read'),
   granted: both('已准许；本文件中无后续步骤', 'granted; no later step in this file'),

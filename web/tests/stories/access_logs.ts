@@ -97,7 +97,7 @@ story('a clerk connects a system and finds a lost line; auditor, counter and pho
   await page.getByLabel('Issuers of patient ids').fill('HIS');
   await press(page, 'Save the issuers');
   await see(page, '0 accesses got a person');
-  await press(page, 'End the system');
+  await press(page, 'Disconnect the system');
   await press(page, 'Yes, end it');
   await see(page, 'The report is on the chain');
 

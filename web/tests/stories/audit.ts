@@ -80,7 +80,7 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   await page.getByLabel('Reason').fill('投诉 7');
   await ask(page);
   const { accesses } = await net.cli(AUDITOR, 'audit', 'person', '--number', person);
-  await see(page, `${accesses.length - 2} accesses, 2 refused. No `);
+  await see(page, `${accesses.length - 2} accesses, 2 more refused. No `);
   await see(page, `consent ${consent.slice(0, 8)} · revoked on`);
   await see(page, /^consent revoked on \d\d-\d\d \d\d:\d\d$/);
   assert.equal(await page.locator('tbody').first().locator('tr').count(), accesses.length);

@@ -19,11 +19,11 @@ async function reviewFlag(person: string, summary: string) {
     .waitFor();
   await see(page, person);
   assert.deepEqual([await dialog.locator('tbody tr').count(), await dialog.getByRole('link').count()], [3, 0]);
-  await dialog.getByRole('button', { name: 'Unfounded' }).click();
+  await dialog.getByRole('button', { name: 'No violation' }).click();
   await page.getByLabel('Reason').fill('抢救记录属实');
   await check(page, 'flag-emergency');
   await page.keyboard.press('Escape');
-  await page.getByRole('row', { name: 'Emergency' }).getByRole('button', { name: 'Unfounded' }).click();
+  await page.getByRole('row', { name: 'Emergency' }).getByRole('button', { name: 'No violation' }).click();
   assert.equal(await page.getByLabel('Reason').inputValue(), '抢救记录属实');
   await page.keyboard.press('Escape');
 
@@ -68,7 +68,7 @@ lossyStory(
     await page.getByLabel('Reason').fill('昏迷，无家属陪同');
     await press(page, 'Find records');
     await see(page, 'Needs a consent');
-    await see(page, 'no full medical history');
+    await see(page, 'not a full medical history');
     const saving = page.waitForEvent('download');
     await page.getByRole('row', { name: 'Discharge summary' }).getByRole('button').click();
     assert.equal(readFileSync(await (await saving).path(), 'utf8'), 'allergic to penicillin');

@@ -22,10 +22,10 @@ lossyStory('an officer publishes rules, an adjuster works on their flags, and th
 
   const page = await signIn(ADJUSTER, '#/flags');
   const mark = page.getByRole('row', { name: marked.slice(0, 8) });
-  await mark.getByRole('button', { name: 'Unfounded' }).click();
+  await mark.getByRole('button', { name: 'No violation' }).click();
   await see(page, '示例营养液');
   await page.getByLabel('Reason').fill('有医嘱');
-  await press(page, 'Close as unfounded');
+  await press(page, 'Close as no violation');
   await mark.waitFor({ state: 'detached' });
   await page
     .getByRole('row', { name: stopped.slice(0, 8) })
@@ -40,7 +40,7 @@ lossyStory('an officer publishes rules, an adjuster works on their flags, and th
 
   await press(officer, 'Check the staff now');
   await see(officer, 'CNY 800.00');
-  await officer.getByRole('img', { name: 'Confirmed 0, Unfounded 1, Open 1' }).first().waitFor();
+  await officer.getByRole('img', { name: 'Violation 0, No violation 1, Open 1' }).first().waitFor();
   await check(officer, 'flags');
   await press(officer, 'Tables');
   await officer.getByRole('row', { name: /Albumin without an indication.*100%.*800.00/ }).waitFor();
@@ -54,13 +54,13 @@ lossyStory("a hospital's officer sees whose records a login opened, and confirms
   const page = await signIn('hospital-b-compliance', '#/flags');
   await press(page, 'Check the staff now');
   const row = page.getByRole('row', { name: 'D0417' });
-  await row.getByRole('button', { name: 'Confirm' }).click();
+  await row.getByRole('button', { name: 'Confirm violation' }).click();
   await see(page, person);
   await see(page, '3 persons will get a notice');
   await page.getByLabel('Reason').fill('与诊疗无关');
   await check(page, 'flag-on-staff');
-  await press(page, 'Close as confirmed');
+  await press(page, 'Close as violation');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
-  await press(page, 'Confirmed');
-  await row.getByText('Confirmed').waitFor();
+  await press(page, /^Violation$/);
+  await row.getByText('Violation', { exact: true }).waitFor();
 });

@@ -42,7 +42,7 @@ lossyStory('an actuary asks the laboratory, the bureau approves, and the answer 
 
   const officer = await signIn('bureau-officer', '#/lab');
   await officer.getByText('deductible <b>').click();
-  for (const column of ['total', 'class_c']) await officer.getByLabel(`Sum of ${column}`).fill('111,000,000');
+  for (const label of ['Total expenses', 'Outside the catalogue']) await officer.getByLabel(label).fill('111,000,000');
   await press(officer, 'Approve');
   await see(officer, 'repeat another line');
   await check(officer, 'laboratory-doubt');

@@ -169,7 +169,7 @@ lossyStory('an adjuster sees what was corrected, and signs a payout with an over
   await page.getByLabel('Reason').fill('不属于特定药品');
   await check(page, 'claim-corrected');
   expectError(page, /404.*decision/);
-  await press(page, 'Sign: CNY 800.00 approved, CNY 10,800.00 paid');
+  await press(page, 'Sign: CNY 800.00 approved, CNY 10,800.00 paid in all');
   await waitFor('the overpayment', async () =>
     (await net.cli(ADJUSTER, 'claim', 'cases')).cases.some(
       (one: { overpayment_fen?: number }) => one.overpayment_fen === 1_000_000,
@@ -318,14 +318,14 @@ lossyStory('a hospital confirms the money of a month, and a regulator does so fo
   await check(page, 'account');
   assert.match((await page.locator('main .only-print').first().textContent()) ?? '', /甬江第一医院 · Printed by .+ · 20\d\d-/);
   assert.match(readFileSync(await saveBy(page, 'Save as CSV'), 'utf8'), /,2,16400.00,-2400.00\r\n/);
-  await press(page, 'Confirm the money');
+  await press(page, 'Confirm the payment');
   await page.getByLabel("The bank's reference").fill('BANK-0072');
   expectError(page, /4\d\d/);
   await page.getByLabel('Amount that arrived').fill('25,800');
   await press(page, 'Sign: the money');
   await page.getByRole('alert').waitFor();
   await page.keyboard.press('Escape');
-  await press(page, 'Confirm the money');
+  await press(page, 'Confirm the payment');
   await page.getByLabel('Amount that arrived').fill('23,400');
   await press(page, 'Sign: the money');
   await see(page, /confirmed the money.*BANK-0072/);

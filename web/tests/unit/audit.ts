@@ -16,7 +16,7 @@ test('a look at a decision is only stated', () => {
   const look = access({ height: null, opened: 'decision' });
   const reported = [{ kind: 'opened', count: 1 } as Reported];
   assert.match(outcomeText(look), /the decision/);
-  assert.match(accessSummary({ accesses: [access({}), look], reported }), /^1 access enforced.*2 only reported/);
+  assert.match(accessSummary({ accesses: [access({}), look], reported }), /^1 access checked by the chain.*2 only reported/);
 });
 
 test("a log's period never runs backwards", () => {

@@ -89,7 +89,7 @@ const proseOf = (source: string) =>
     .map((text) => text.slice(1, -1).replace(/\$\{[^}]*\}/g, ''))
     .filter((text) => /\p{sc=Han}|^[A-Z]| /u.test(text));
 
-test("the texts use the trade's words", () => {
+test("the texts use the trade's words, and name no flag", () => {
   // The others repeat or translate sentences of evidence files and of the node.
   const isOwn = (file: string) => !/^(verify|worker)\/|simulation_warnings/.test(file);
   const texts = readdirSync('web/src', { recursive: true, encoding: 'utf8' })
@@ -97,7 +97,7 @@ test("the texts use the trade's words", () => {
     .flatMap((file) => proseOf(readFileSync(`web/src/${file}`, 'utf8')).map((text) => ({ file, text })));
   assert.ok(texts.length > 4000, `${texts.length} texts`);
   assert.deepEqual(
-    texts.filter(({ text }) => PRIVATE_WORDS.test(text)),
+    texts.filter(({ text }) => PRIVATE_WORDS.test(text) || /baolian [a-z -]+ --/.test(text)),
     [],
   );
 });

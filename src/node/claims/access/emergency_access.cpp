@@ -206,7 +206,7 @@ std::vector<std::string> what_the_list_lacks(const v1::FindRecords::Out& found,
             : "Of other hospitals, only the records that the patient's consent covers are listed.");
   }
   out.emplace_back(in.emergency || in.consented
-                       ? "This is no full medical history. A bill without a claim at another "
+                       ? "This is not a full medical history. A bill without a claim at another "
                          "hospital is not found, nor what a hospital keeps only in its own system."
                        : "Only this institution's records were searched.");
   return out;

@@ -111,8 +111,8 @@ Words standing_words(contracts::Standing standing) {
       return Words{"leaves: it sells no new policies and completes its claims",
                    "准备退出：不再承保，办结现有理赔"};
     case contracts::Standing::suspended:
-      return Words{"is suspended: its members cannot sign anything",
-                   "被暂停：其成员不能再签署任何操作"};
+      return Words{"is suspended: its users cannot sign anything",
+                   "被暂停：其用户不能再签署任何操作"};
     case contracts::Standing::removed:
       return Words{
           "is removed from the network with its nodes; it keeps the pseudonym keys that it has",
@@ -262,7 +262,7 @@ std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
                         admission_fingerprint(changes)));
   }
   for (const auto& one : changes.added) {
-    out.push_back(words("{} joins ({}), with {} members", "{}（{}）加入网络，成员 {} 名", one.name,
+    out.push_back(words("{} joins ({}), with {} users", "{}（{}）加入网络，用户 {} 名", one.name,
                         kind_words(one.kinds), one.members.size()));
     for (const ledger::Node& node : one.nodes) {
       out.push_back(words("  its node {} at {} {}", "其节点 {}（{}）{}",
@@ -295,7 +295,7 @@ std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
   add_node_words(changes, view, out);
   for (const auto& one : changes.member_keys) {
     out.push_back(words("member {} of {} gets new keys; the old ones end at once",
-                        "{1}的成员 {0} 更换密钥，旧密钥立即失效", one.member.hex().substr(0, 12),
+                        "{1}的用户 {0} 更换密钥，旧密钥立即失效", one.member.hex().substr(0, 12),
                         view.institution_name(one.institution)));
   }
   for (const auto& one : changes.parameters) out.push_back(parameter_words(one));
@@ -400,7 +400,7 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
     if (is_of_kind(row, "hospital")) {
       out.push_back(words(
           "only {} knows the patients of its unclaimed bills. Its auditor cannot answer questions "
-          "about them afterwards: let him run 'baolian audit person' for open ones before",
+          "about them afterwards, so have the open ones answered first",
           "未报案的账单属于谁，只有{}知道。此后其审计员无法再答复相关查"
           "询，请先办结",
           text_at(row, "name")));

@@ -48,7 +48,7 @@ export const words = defineWords({
   negative: ['负数是退给保险公司的差额', 'A negative amount goes back to the insurer'],
   saveCsv: ['导出 CSV', 'Save as CSV'],
 
-  confirm: ['确认到账', 'Confirm the money'],
+  confirm: ['确认到账', 'Confirm the payment'],
   reference: ['银行流水号', "The bank's reference"],
   referenceMissing: ['请填写银行流水号。', "Enter the bank's reference."],
   arrived: ['到账金额', 'Amount that arrived'],

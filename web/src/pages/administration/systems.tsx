@@ -110,7 +110,10 @@ function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (issued
                 </>
               }
               value={ticked[job] ?? false}
-              onChange={(value) => setTicked((old) => ({ ...old, [job]: value }))}
+              onChange={(value) => {
+                write.reset();
+                setTicked((old) => ({ ...old, [job]: value }));
+              }}
             />
           ) : (
             <p key={job} class="soft">

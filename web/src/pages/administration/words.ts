@@ -132,8 +132,8 @@ export const words = defineWords({
     'The user is enrolled, but the name was not saved. Enter it again in the list.',
   ],
   rotated: [
-    '密钥已更换。请该用户运行 baolian member new-keys --finish，并重新生成登录文件。',
-    'The keys are replaced. The user now runs baolian member new-keys --finish and makes a new login file.',
+    '密钥已更换。请该用户按手册完成更换，并重新生成登录文件。',
+    'The keys are replaced. The user now finishes the change as the manual says, and makes a new login file.',
   ],
   suspended: ['该用户已停用。', 'The user is suspended.'],
   named: ['名称已保存。', 'The name is saved.'],
@@ -208,8 +208,8 @@ export const tokenWords = defineWords({
     'No token yet. A security administrator issues one for an enrolled service account.',
   ],
   noPrograms: [
-    '还没有登记业务系统。请用 baolian member new --program 生成申请，再到“用户”中登记。',
-    'No service account is enrolled yet. Make a request with baolian member new --program, and open it under Users.',
+    '还没有登记业务系统。请按手册为其生成申请，再到“用户”中登记。',
+    'No service account is enrolled yet. Make its request as the manual says, and open it under Users.',
   ],
   replacesLost: [
     '首次请求的应答丢失，当时生成的令牌已自动吊销，列表中可见。请使用下方的新令牌。',

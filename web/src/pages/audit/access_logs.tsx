@@ -18,6 +18,7 @@ import {
   type Choices,
   type Column,
   Dialog,
+  doubtsIn,
   FileButton,
   FirstRows,
   givenChoices,
@@ -119,7 +120,7 @@ function useTask(onDone: () => void) {
   };
   const result = (
     <>
-      <WriteState write={write} />
+      {doubtsIn(write.error?.message).length === 0 && <WriteState write={write} />}
       {write.busy && <Loading />}
       {done && (
         <Notice tone={done.notes?.length || done.not_reported !== done.sent ? 'warn' : 'ok'}>
@@ -358,7 +359,7 @@ export function AccessLogs() {
     { title: words.queued, cell: (row) => figure(row.at_node && row.at_node.queued + row.at_node.waiting) },
   ];
   return (
-    <>
+    <div class="stack">
       <Head title={words.title} note={words.note}>
         {hasRole('data_officer', 'compliance') && isKind('hospital', 'pharmacy') && (
           <div class="row">
@@ -403,6 +404,6 @@ export function AccessLogs() {
           onClose={() => setOpened(undefined)}
         />
       )}
-    </>
+    </div>
   );
 }

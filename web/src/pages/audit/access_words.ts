@@ -45,7 +45,7 @@ export const accessWords = defineWords({
   none: ['未查到此期间的调阅记录。', 'No access was found in this period.'],
   summary: (opened: number, refused: number) => [
     `${opened} 次调阅，${refused ? `另有 ${refused} 次被拒绝` : '没有被拒绝的调阅'}。`,
-    `${plural(opened, 'access', 'accesses')}, ${refused || 'none'} refused.`,
+    `${plural(opened, 'access', 'accesses')}, ${refused ? `${refused} more` : 'none'} refused.`,
   ],
   onlyRefused: (refused: number) => [`${refused} 次调阅被拒绝。`, `${plural(refused, 'access', 'accesses')} refused.`],
   nobodyAfter: ['授权终止后，相关机构未再调阅。', 'No institution read after its consent ended.'],

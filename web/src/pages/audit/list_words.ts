@@ -94,6 +94,8 @@ export const staffWords = defineWords({
   question: ['本机构人员为谁办理、查询了什么？', 'What did our staff do for persons, and ask about them?'],
   search: ['证件号码、理赔号、用户、事项或表单号', 'ID number, claim, user, action or form'],
   form: ['表单 $1', 'form $1'],
+  noReason: ['未填写事由', 'no reason'],
+  statedReason: ['事由：', 'reason: '],
   agreedList: ['$1 人的名单', 'list of $1'],
   action: ['办理事项', 'Action'],
   evidence: ['凭据', 'Evidence'],
@@ -117,7 +119,7 @@ export const actionWords = defineWords({
   'consent authorize': ['发放一次性授权码', 'gave a one-time code'],
   'consent confirm': ['确认授权', 'confirmed a consent'],
   'consent form': ['查看授权书', 'opened a consent form'],
-  'consent give': ['登记授权', 'took down a consent'],
+  'consent give': ['登记授权', 'recorded a consent'],
   'consent list': ['查询授权', 'asked for consents'],
   'consent register-key': ['登记被保险人密钥', "registered a person's key"],
   'consent remove-key': ['注销被保险人密钥', "removed a person's key"],
@@ -195,7 +197,7 @@ export const checkpointWords = defineWords({
   now: ['现在保存', 'Today'],
   why: [
     '检查点是一个小文件，可固定截至此刻的全部历史。每出一份报告，请保存一个。',
-    'A checkpoint is a small file that fixes the whole history up to now. Save one with each report.',
+    'A checkpoint is a small file that locks in the whole history up to now. Save one with each report.',
   ],
   save: ['保存检查点', 'Save a checkpoint'],
   saved: [
@@ -219,7 +221,7 @@ export const checkpointWords = defineWords({
   chainId: ['链号', 'Chain id'],
   forRecipients: [
     '他人收到其他机构出具的证据后，可能向您核对链号或索取以下文件。',
-    'Who received evidence from another institution may ask you for these digits or files.',
+    'Anyone who received evidence from another institution may ask you for these digits or files.',
   ],
   saveGenesis: ['保存创世文件', 'Save the genesis file'],
   savePage: ['保存验证页面', 'Save the verify page'],

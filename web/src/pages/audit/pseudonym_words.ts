@@ -22,9 +22,9 @@ export const pseudonymWords = defineWords({
   customers: ['客户', 'Customers'],
   enrolled: ['已参保', 'Enrolled'],
   accesses: ['调阅上报', 'Accesses'],
-  tags: ['住院号及票据', 'Tags'],
+  tags: ['住院号及票据', 'Stays and invoices'],
   refused: ['被拒', 'Refused'],
-  peak: ['单日限额占用峰值', 'Busiest day, of the limit'],
+  peak: ['单日限额占用峰值', 'Peak use of the daily limit'],
   uncounted: (from: string, to: string) => [
     `本节点曾从备份恢复，缺少 ${from} 至 ${to} 的计数，请向其他计算方查询。`,
     `Counts from ${from} to ${to} are missing: this node was restored from a backup. Ask another key holder.`,

@@ -27,7 +27,7 @@ export const reportWords = defineWords({
   times: (kind: string, n: number) => [`${kind} ${n} 次`, n === 1 ? kind : `${kind}, ${n} times`],
   summary: (enforced: number, refused: number, reported: number) => [
     `经链上核验的调阅 ${enforced} 次，被拒绝 ${refused} 次；机构自行上报 ${reported} 次。`,
-    `${plural(enforced, 'access', 'accesses')} enforced, ${refused || 'none'} refused; ${reported} only reported.`,
+    `${plural(enforced, 'access', 'accesses')} checked by the chain, ${refused || 'none'} refused; ${reported} only reported.`,
   ],
   stated: [
     '“机构自行上报”的调阅发生在该机构自己的系统中，是否真实、完整由该机构负责。',
@@ -151,7 +151,7 @@ export const reportWords = defineWords({
   replace: ['原患者有误，以本文件为准', 'The first patient was wrong'],
   replaced: (lines: number) => [`已更正 ${lines} 条记录。`, `Lines replaced: ${lines}.`],
   sendLacking: ['补传这些记录', 'Send these lines'],
-  end: ['停用系统', 'End the system'],
+  end: ['停用系统', 'Disconnect the system'],
   endNote: ['停用后不再要求该系统上报，所有机构均可看到。', 'All institutions will see that this system owes no further report.'],
   confirmEnd: ['确认停用', 'Yes, end it'],
 });

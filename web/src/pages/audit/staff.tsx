@@ -61,7 +61,11 @@ function subjectOf({ action, about }: Entry) {
 function proofOf({ evidence }: Entry) {
   const [, code] = /^REFUSED:? ?(.*)/.exec(evidence) ?? [];
   return code === undefined ? (
-    evidence.replace(/^form (.*)/, staffWords.form).replace(/^list of (\d+) persons$/, staffWords.agreedList)
+    evidence
+      .replace(/^form (.*)/, staffWords.form)
+      .replace(/^list of (\d+) persons$/, staffWords.agreedList)
+      .replace(/^no reason$/, staffWords.noReason)
+      .replace(/^reason: /, staffWords.statedReason)
   ) : (
     <b class="bad">
       {words.refused} · {chainWord('reason', code)}

@@ -307,7 +307,7 @@ export function Consents({ person }: ForPerson) {
   );
   return (
     <Panel title={words.whoMaySee} aside={buttons}>
-      {load.data?.only_own_part && <p class="soft small">{words.toOtherInstitutions}</p>}
+      {load.data?.only_own_part && <p class="soft small padded">{words.toOtherInstitutions}</p>}
       {load.data?.consents_left_out && <Notice tone="warn">{common.incomplete}</Notice>}
       <Loaded of={load}>
         {({ consents }) => (

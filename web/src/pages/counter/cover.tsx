@@ -22,7 +22,7 @@ function Policies({ person, name, of, home }: Props) {
   };
   const remedy = (row: Policy) => {
     const isForOneStay = row.state === 'consent_for_one_stay';
-    const advice = <span class="soft">{adviceFor(row.state)}</span>;
+    const advice = adviceFor(row.state) && <span class="soft">{adviceFor(row.state)}</span>;
     if (row.state !== 'consent_missing' && !isForOneStay) return advice;
     if (home) return <span class="soft">{regionWords.consentAtHome}</span>;
     return (
@@ -49,7 +49,7 @@ function Policies({ person, name, of, home }: Props) {
               rowKey={(row) => row.policy}
               empty={settleWords.noPolicy}
               columns={[
-                { title: words.insurer, cell: (row) => <b>{row.insurer_name}</b> },
+                { title: words.insurer, class: 'nowrap', cell: (row) => <b>{row.insurer_name}</b> },
                 { title: settleWords.product, cell: productOf },
                 { title: words.period, cell: (row) => dayRange(row.from, row.to) },
                 {

@@ -120,10 +120,10 @@ export function Letters({ of }: { of: Load<Found> }) {
               rowKey={(row) => row.claim}
               empty={words.noClaims}
               columns={[
-                { title: words.insurer, cell: (row) => <b>{row.insurer_name}</b> },
+                { title: words.insurer, class: 'nowrap', cell: (row) => <b>{row.insurer_name}</b> },
                 { title: settleWords.product, cell: productOf },
                 { title: words.stayAndFiling, cell: (row) => <StayOf claim={row} /> },
-                { title: words.state, cell: (row) => wordFor(claimStateWords, row.state) },
+                { title: words.state, class: 'nowrap', cell: (row) => wordFor(claimStateWords, row.state) },
                 { title: words.letter, cell: (row) => wordFor(letterWords, row.letter) },
                 { title: words.actions, cell: (row) => <Actions claim={row} onDone={onDone} /> },
               ]}

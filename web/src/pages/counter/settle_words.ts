@@ -103,7 +103,7 @@ export const settleWords = defineWords({
 
   insurers: ['商保直赔', 'Insurers'],
   agreedOf: (done: number, all: number) =>
-    all ? [`${all} 家中 ${done} 家已确认`, `${done} of ${all} agreed`] : ['没有商保理赔', 'no claim'],
+    all ? [`${all} 笔中 ${done} 笔已确认`, `${done} of ${all} agreed`] : ['没有商保理赔', 'no claim'],
   payment: ['收款离院', 'Payment, check-out'],
   printout: ['打印结算单', 'Printout'],
   paidSoFar: (sum: string) => [`已收 ${sum}`, `${sum} paid`],

@@ -6,7 +6,7 @@ export const words = defineWords({
   stays: ['住院记录', 'Stays'],
   nextPerson: ['下一位患者', 'Next person'],
   personNumber: ['证件号码', 'ID number'],
-  typeOrScan: ['输入或扫描，按回车', 'Type or scan it, then press Enter'],
+  typeOrScan: ['输入或扫描，按回车', 'Type or scan, then Enter'],
   checkCard: ['请先核对被保险人身份证件。', "Check the person's identity card first."],
   begin: ['开始办理', 'Begin'],
   wrongCheckDigit: [
@@ -256,7 +256,7 @@ export const words = defineWords({
   ],
   patient: ['个人', 'Patient'],
   theRest: ['其余自付和自费费用', 'What nobody else pays'],
-  notKnown: ['待定', 'open'],
+  notKnown: ['待定', 'pending'],
   total: ['账单合计', 'Total of the bill'],
   patientBears: ['患者最终负担', 'The patient bears in the end'],
   patientBearsAtMost: ['患者最多负担', 'The patient bears at most'],

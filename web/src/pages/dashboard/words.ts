@@ -29,7 +29,7 @@ export const words = defineWords({
   insured: ['在保人次', 'Persons insured'],
   stays: ['就诊人次', 'Stays'],
   claims: ['理赔件数', 'Claims'],
-  automatic: ['自动审核率', 'Decided without a person'],
+  automatic: ['自动审核率', 'Decided automatically'],
   at_counter: ['一站式结算率', 'Settled at the counter'],
   mean_payment_ms: ['平均结算用时', 'Mean time to settle'],
   payouts: ['已公布赔付', 'Published payouts'],

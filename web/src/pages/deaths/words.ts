@@ -19,8 +19,8 @@ export const words = defineWords({
     'After a death, bank orders to the person wait for an heir, and adjusters decide bills with a later discharge.',
   ],
   aboutList: [
-    '名单须有证件号码和死亡日期。重复导入不会重复登记。超过 1 万行或 2 MB 的名单请用 baolian death import。',
-    'The list needs ID numbers and days of death. Repeating is safe. Above 10,000 lines or 2 MB, use baolian death import.',
+    '名单须有证件号码和死亡日期。重复导入不会重复登记。超过 1 万行或 2 MB 的名单请交系统管理员导入。',
+    'The list needs ID numbers and days of death. Repeating is safe. Above 10,000 lines or 2 MB, ask your administrator to import it.',
   ],
   later: [
     '与现有登记不一致的行不会直接更改，将转为待办。',

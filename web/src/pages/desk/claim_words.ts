@@ -19,7 +19,7 @@ export const words = defineWords({
   openAgain: ['重新打开', 'Open again'],
   nextCase: ['下一件', 'Next task'],
 
-  secondsLater: (n: number) => (n < 0.005 ? ['即时', 'at once'] : [`+${n.toFixed(2)} 秒`, `+${n.toFixed(2)} s`]),
+  secondsLater: (n: number) => (n < 1 ? ['即时', 'at once'] : [`+${n.toFixed(0)} 秒`, `+${n.toFixed(0)} s`]),
   reported: ['医院上报', 'Reported'],
   filed: ['报案', 'Filed'],
   received: ['账单送达', 'Bill received'],
@@ -208,7 +208,7 @@ export const words = defineWords({
   changeAnswer: ['更改结论', 'Change the answer'],
 });
 
-export const classWords = defineWords({ A: ['甲', 'A'], B: ['乙', 'B'], C: ['丙', 'C'], unknown: ['？', '?'] });
+export const classWords = defineWords({ A: ['甲', 'A'], B: ['乙', 'B'], C: ['丙', 'C'], unknown: ['未注明', 'not stated'] });
 
 export const choiceWords = defineWords({
   accept: ['按条款赔付', "Pay by the product's terms"],

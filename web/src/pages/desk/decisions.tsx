@@ -26,7 +26,7 @@ function Movement({ payout }: { payout: Payout }) {
         [correctionWords.setOff, granted > paid && amount(granted - paid)],
         [correctionWords.paid, granted !== paid && amount(paid)],
         [correctionWords.setOffElsewhere, elsewhere > 0 && amount(elsewhere)],
-        [correctionWords.difference, isDifference && <b>{signed(payout.difference_fen)}</b>],
+        [correctionWords.change, isDifference && <b>{signed(payout.difference_fen)}</b>],
         [correctionWords.kept, payout.kept_fen > 0 && <b class="warn">{amount(payout.kept_fen)}</b>],
         [correctionWords.yearOverpaid, ofYear > 0 && amount(ofYear)],
         [

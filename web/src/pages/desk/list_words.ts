@@ -102,7 +102,7 @@ export const listWords = defineWords({
     'This order may have been paid. Ask the bank, have it stop an open order, and record the outcome.',
   ],
   mayBePaidOutside: [
-    '这笔款项如已在线下全额支付，请登记银行流水号。',
+    '这笔款项如已在线下全额支付，请登记凭证号。',
     'If you have paid this whole order outside the network, record the reference of that payment.',
   ],
   paidByHand: ['登记线下付款', 'Paid by hand'],

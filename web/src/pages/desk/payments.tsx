@@ -134,7 +134,7 @@ function PaymentTable({ rows, empty = listWords.noPayments }: { rows: Payment[] 
         ),
     },
     { title: listWords.reference, cell: (row) => <span class="mono">{row.reference}</span> },
-    { title: listWords.lastReason, cell: (row) => <Reason of={row} /> },
+    { title: listWords.lastReason, cell: (row) => (row.held || row.reason || row.task) && <Reason of={row} /> },
   ];
   if (Array.isArray(rows))
     columns.push({ title: listWords.amountIn(currency()), class: 'num strong', cell: (row) => amountOrDash(row.amount_fen) });

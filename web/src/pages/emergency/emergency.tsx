@@ -140,7 +140,7 @@ export function Emergency() {
       <Panel padded>
         <Form onSubmit={() => setStated({ person: { value: person.trim() }, emergency: reason.trim() })}>
           <p>{words.told}</p>
-          <div class="fields">
+          <div class="stack">
             <TextField label={words.number} value={person} onChange={edit(setPerson)} required focus />
             <TextField label={words.reason} value={reason} onChange={edit(setReason)} required maxLength={64} />
           </div>

@@ -89,7 +89,7 @@ function FoundRecords({ person }: { person: { value: string } }) {
               }
               columns={[
                 { title: words.registered, cell: (row) => row.day },
-                { title: words.custodian, cell: (row) => <b>{row.custodian_name}</b> },
+                { title: words.custodian, cell: (row) => <b class="nowrap">{row.custodian_name}</b> },
                 { title: words.kind, cell: (row) => (row.is_source ? words.source : wordFor(kindWords, row.class)) },
                 {
                   title: recordWords.id,

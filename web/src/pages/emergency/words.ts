@@ -21,7 +21,7 @@ export const words = defineWords({
   none: ['未查到资料。请对照证件核对号码。', 'No record was found. Compare the number with the card.'],
   noHistory: [
     '本清单不是完整病史：外院未报案理赔的账单、仅存于各院自有系统的病历，均查不到。',
-    'This is no full medical history. A bill without a claim at another hospital is not found, nor what a hospital keeps only in its own system.',
+    'This is not a full medical history. A bill without a claim at another hospital is not found, nor what a hospital keeps only in its own system.',
   ],
   lacksEvaluators: [
     '清单不完整：去标识化计算方无应答，部分年份未能查询。',
@@ -54,7 +54,7 @@ export const words = defineWords({
   open: ['查看', 'Open'],
   save: ['下载', 'Save'],
   saved: ['已下载。用后请从本机删除该文件。', 'Saved. Delete the file from this computer after use.'],
-  tooSecret: ['须经授权，请电话联系', 'Needs a consent: telephone'],
+  tooSecret: ['须经授权，请电话联系', 'Needs a consent. Call that hospital.'],
   notOpened: (name: string) => [
     `资料未能打开。请重试，或电话联系${name}。`,
     `The record did not open. Try again, or telephone ${name}.`,

@@ -52,7 +52,7 @@ export const ErasureTable = ({ rows, label = nameOf }: { rows: Erasure[]; label?
           </>
         ),
       },
-      { title: words.custodian, cell: (row) => row.custodian_name },
+      { title: words.custodian, class: 'nowrap', cell: (row) => row.custodian_name },
       { title: words.state, cell: stateOf },
       { title: words.answers, cell: answersOf },
     ]}

@@ -15,7 +15,7 @@ const isDoubtful = (row: Erasure) => row.reason === 'doubtful';
 const Concerned = ({ person, rows }: ForPerson & { rows: Erasure[] }) => (
   <>
     <b>{masked(person.value)}</b>
-    <ul>
+    <ul class="stack">
       {rows.map((row) => (
         <li key={row.record}>
           {nameOf(row)} · {row.custodian_name} · <Id of={row.record} plain />

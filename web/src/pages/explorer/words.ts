@@ -28,7 +28,7 @@ export const words = defineWords({
   sender: ['提交机构', 'Sent by'],
   transaction: ['交易哈希', 'Transaction'],
   outcome: ['结果', 'Outcome'],
-  applied: ['已登记', 'Recorded'],
+  applied: ['已执行', 'Applied'],
   rejected: ['被驳回', 'Rejected'],
   signedBy: (n: number, all: number) => [`${all} 个验证节点中 ${n} 个的签名`, `Signed by ${n} of ${all} validators`],
   coveredBy: ['签名所在的后续区块', 'Later block with these signatures'],

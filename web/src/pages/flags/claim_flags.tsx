@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { hasRole, inLanguage, link, money, type PostAnswer, wordFor } from '../../core';
 import { Panel } from '../../ui';
 import { ActChip, type Chosen, CloseButtons, FlagDialog } from './flag_dialog';
-import { stateWords, words } from './words';
+import { ruleName, stateWords, words } from './words';
 
 export function ClaimFlags({ flags, onChange }: { flags: PostAnswer<'/v1/claims/{id}/options'>['flags']; onChange: () => void }) {
   const [chosen, setChosen] = useState<Chosen>();
@@ -23,7 +23,7 @@ export function ClaimFlags({ flags, onChange }: { flags: PostAnswer<'/v1/claims/
           </p>
           <div class="row">
             <span class="grow">
-              {words.atRisk} <b>{money(one.at_risk_fen)}</b>
+              {words.atRisk} <b>{money(one.at_risk_fen)}</b> <span class="soft">· {ruleName(one.rule)}</span>
             </span>
             {one.other_claim && <a href={link(`todo/${one.other_claim}`)}>{words.otherClaim}</a>}
             {one.state === 'open' && one.act === 'mark' && hasRole('claims_adjuster') && (

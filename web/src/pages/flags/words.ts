@@ -2,8 +2,8 @@ import { defineWords, plural, shortId, wordFor } from '../../core';
 
 export const stateWords = defineWords({
   open: ['待核查', 'Open'],
-  confirmed: ['属实', 'Confirmed'],
-  unfounded: ['不属实', 'Unfounded'],
+  confirmed: ['违规', 'Violation'],
+  unfounded: ['未违规', 'No violation'],
 });
 
 export const actWords = defineWords({
@@ -67,8 +67,8 @@ export const words = defineWords({
   state: ['状态', 'State'],
   dueOn: (day: string) => [`${day} 到期`, `due ${day}`],
   overdue: (day: string) => [`已于 ${day} 逾期`, `overdue since ${day}`],
-  awaitsCorrection: ['属实，待医院更正', 'Confirmed, awaits a corrected bill'],
-  confirm: ['确认属实', 'Confirm'],
+  awaitsCorrection: ['违规，待医院更正', 'Violation, awaits a corrected bill'],
+  confirm: ['确认违规', 'Confirm violation'],
   details: ['详情', 'Details'],
   openClaim: ['打开理赔', 'Open the claim'],
   otherClaim: ['关联理赔', 'Other claim'],
@@ -92,10 +92,10 @@ export const words = defineWords({
   closeAs: (result: string) => [`按“${result}”办结`, `Close as ${result.toLowerCase()}`],
   movesNoMoney: ['办结不改变赔款，请通知医院更正账单。', 'Closing moves no money. Ask the hospital to correct the bill.'],
   willBeTold: (n: number) => [
-    `确认属实即认定违规，将向 ${n} 人发送违规调阅通知，且无法撤回。`,
+    `确认违规后，将向 ${n} 人发送违规调阅通知，且无法撤回。`,
     `You confirm that this was improper. ${plural(n, 'person')} will get a notice, which cannot be taken back.`,
   ],
-  nobodyIsTold: ['确认属实即认定违规，本次不发送通知。', 'You confirm that this was improper. Nobody gets a notice.'],
+  nobodyIsTold: ['确认违规后，本次不发送通知。', 'You confirm that this was improper. Nobody gets a notice.'],
 
   report: ['月度概览', 'The month'],
   month: ['月份', 'Month'],
@@ -105,10 +105,10 @@ export const words = defineWords({
     `拦截 ${stops} 个，待核查 ${open} 个`,
     `${plural(stops, 'stop')}, ${open} still open`,
   ],
-  share: ['属实率', 'Share confirmed'],
+  share: ['违规率', 'Share of violations'],
   ofClosed: (confirmed: number, closed: number) => [
-    `已办结 ${closed} 个，属实 ${confirmed} 个`,
-    `${confirmed} of ${closed} closed`,
+    `已办结 ${closed} 个，违规 ${confirmed} 个`,
+    `${closed} closed, ${plural(confirmed, 'violation')}`,
   ],
   saved: ['拦截减损金额', 'Saved by stops'],
   savedNote: ['每次就诊只计一次', 'each stay counts once'],

@@ -43,8 +43,8 @@ export const words = defineWords({
     `This gives ${count(n)} cells, and the limit is ${count(most)}. Remove a dimension.`,
   ],
   costs: (cost: number, left: number) => [
-    `答复需消耗预算 ${cost / 100}，该年度尚余 ${left / 100}。${cost > left ? '预算不足。' : ''}`,
-    `The answer costs ${cost / 100}, and the year's budget has ${left / 100} left.${cost > left ? ' That is not enough.' : ''}`,
+    `答复需消耗隐私预算 ${cost / 100}，该年度尚余 ${left / 100}。${cost > left ? '预算不足。' : ''}`,
+    `The answer costs ${cost / 100}, and the year's privacy budget has ${left / 100} left.${cost > left ? ' That is not enough.' : ''}`,
   ],
   askedBefore: ['未提交：已有相同的查询待审批或已答复。', 'Nothing was sent: the same question is open or answered.'],
   openEarlier: ['查看该查询', 'Open that question'],
@@ -56,9 +56,9 @@ export const words = defineWords({
     '请按财务账填写全年合计，不要从结算文件中取数。两者不符时，节点不予答复。',
     "Take the year's control totals from the accounts, not from the file. The node publishes nothing if they differ.",
   ],
-  sumOfTotal: ['总费用合计（元）', 'Sum of total (yuan)'],
-  sumOfBasic: ['医保支付合计（元）', 'Sum of paid_by_basic (yuan)'],
-  sumOfClassC: ['自费金额合计（元）', 'Sum of class_c (yuan)'],
+  sumOfTotal: ['总费用合计（元）', 'Total expenses (yuan)'],
+  sumOfBasic: ['医保支付合计（元）', 'Paid by basic insurance (yuan)'],
+  sumOfClassC: ['自费金额合计（元）', 'Outside the catalogue (yuan)'],
   aboutApproval: [
     '答复向所有机构公开，发布后无法撤回。请先确认该年度的结算文件完整无误。',
     "All institutions can read the answer, and nobody can take it back. Check first that the year's file is complete.",

@@ -31,7 +31,7 @@ export const words = defineWords({
   institutions: (n: number) => [`${n} 家机构，同一条链`, `${plural(n, 'institution')}, one chain`],
   pbft: (n: number, faulty: number) => [
     `${n} 个验证节点，可承受 ${faulty} 个作恶或停机`,
-    `${plural(n, 'validator')}, ${faulty} may be dishonest or down`,
+    `${plural(n, 'validator')}; tolerates ${faulty} dishonest or down`,
   ],
   raft: (n: number, faulty: number) => [
     `${n} 个验证节点，可承受 ${faulty} 个停机，不防作恶`,

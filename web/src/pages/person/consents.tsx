@@ -1,4 +1,4 @@
-import { shortDay, wordFor } from '../../core';
+import { wordFor } from '../../core';
 import { Empty, Loaded, Notice } from '../../ui';
 import { canRevoke, consentRows } from './consent_rows';
 import { useCurrent } from './current';
@@ -38,7 +38,7 @@ export function Consents({ revision }: { revision: number }) {
                   </div>
                   <p>{consentText(one)}</p>
                   {canRevoke(one) && one.purpose === 'HPAYMT' && <p class="soft small">{words.insurerLearns}</p>}
-                  <p class="soft small">{periodText(one, shortDay)}</p>
+                  <p class="soft small">{periodText(one)}</p>
                 </li>
               ))}
             </ul>

@@ -38,8 +38,8 @@ export const scopeText = ({ classes, purposes }: { classes: string[]; purposes: 
   words.scope(listed(classes.map((one) => wordFor(classWords, one))), listed(purposes.map((one) => wordFor(purposeWords, one))));
 export const consentText = ({ classes, purpose, isForNamedStays }: ConsentRow) =>
   scopeText({ classes, purposes: [purpose] }) + (isForNamedStays ? ` · ${words.oneStay}` : '');
-export const periodText = ({ revoked_ms, to_ms }: { revoked_ms?: number; to_ms: number }, pastDay = day) =>
-  revoked_ms ? words.revokedOn(pastDay(revoked_ms)) : words.until(day(to_ms - 1));
+export const periodText = ({ revoked_ms, to_ms }: { revoked_ms?: number; to_ms: number }) =>
+  revoked_ms ? words.revokedOn(day(revoked_ms)) : words.until(day(to_ms - 1));
 
 /** A grant with several purposes ends as a whole. */
 export function revocationEffect({ purpose, grants }: ConsentRow) {

@@ -154,7 +154,7 @@ export const words = defineWords({
     '医院更正了账单，保险公司正在重新核定。此前的赔付暂时不变。',
     'The hospital corrected the bill, and the insurer decides again. An earlier payout stands until then.',
   ],
-  computation: ['怎么算出来的', 'How it was computed'],
+  computation: ['赔付计算明细', 'How it was computed'],
   bill: ['住院账单', 'Hospital bill'],
   payout: ['赔付', 'Payout'],
   payment: ['付款', 'Payment'],

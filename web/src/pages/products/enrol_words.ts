@@ -49,7 +49,7 @@ export const enrolWords = defineWords({
     `Confirmed now, in all your products: ${plural(n, 'consent')}.`,
   ],
   stillOpen: ['仍未获确认，原因见上。', 'Still not confirmed, for the reason above.'],
-  byDay: ['每日参保', 'Enrolled a day'],
+  byDay: ['每日参保', 'Enrolments by day'],
   day: ['日期', 'Day'],
   enrolled: ['参保', 'Enrolled'],
   confirmed: ['授权已确认', 'Confirmed'],

@@ -4,15 +4,15 @@ export const importWords = defineWords({
   holder: ['投保单位或学校（选填）', 'Employer or school (optional)'],
   more: ['更多选项', 'More options'],
   notChecked: [
-    '检查不包括已有保单、已登记的死亡和医保部门的授权名单，这些在参保时核对。',
+    '检查不包括已有保单、已登记的死亡和医保局的授权名单，这些在参保时核对。',
     'The check does not look at existing policies, recorded deaths or the list of the bureau; enrolling does.',
   ],
   again: ['保单曾提前终止的人也重新参保', 'Also insure persons whose policy ended early'],
   selectList: ['选择名单并检查', 'Select and check a list'],
   checkAgain: ['按新设置重新检查', 'Check again'],
   about: [
-    'CSV 或 Excel 名单无需整理，先检查，确认后才参保。重复导入不会重复参保。超过 1 万行或 2 MB 的名单请用 baolian policy import。',
-    'A CSV or Excel list goes in as it is, and is checked first. Importing it again insures nobody twice. Above 10,000 lines or 2 MB, use baolian policy import.',
+    'CSV 或 Excel 名单无需整理，先检查，确认后才参保。重复导入不会重复参保。超过 1 万行或 2 MB 的名单请交系统管理员导入。',
+    'A CSV or Excel list goes in as it is, and is checked first. Importing it again insures nobody twice. Above 10,000 lines or 2 MB, ask your administrator to import it.',
   ],
   aboutRenewal: ['续保只需为这一版导入名单。', ' To renew policies, import their list for this version.'],
   enrol: (n: number) => [`为 ${count(n)} 人办理参保`, `Enrol ${plural(n, 'person')}`],

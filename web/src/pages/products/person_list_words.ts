@@ -4,12 +4,12 @@ export const listWords = defineWords({
   agreed: ['授权名单', 'Lists of agreements'],
   received: ['缴费名单', 'Premiums received'],
   aboutAgreed: [
-    '名单中的人员已授权该保险公司为理赔查阅其账单、病历摘要和文书。登记后，本局据此确认其参保时的授权；参保通常要求授权至保障期满后两年。超过 1 万行或 2 MB 的名单请用 baolian consent agreed。',
-    'These persons agreed that the insurer reads their bills, clinical summaries and documents for claims. The bureau then confirms their enrolments, which usually ask for two years beyond the cover. Above 10,000 lines or 2 MB, use baolian consent agreed.',
+    '名单中的人员已授权该保险公司为理赔查阅其账单、病历摘要和文书。登记后，本局据此确认其参保时的授权；参保通常要求授权至保障期满后两年。超过 1 万行或 2 MB 的名单请交系统管理员导入。',
+    'These persons agreed that the insurer reads their bills, clinical summaries and documents for claims. The bureau then confirms their enrolments, which usually ask for two years beyond the cover. Above 10,000 lines or 2 MB, ask your administrator to import it.',
   ],
   aboutReceived: [
-    '按银行或单位的缴费名单，使待缴费的保单生效；已过起保日的，自明日起保障。重复提交不会重复登记。超过 1 万行或 2 MB 的名单请用 baolian policy received。',
-    "A bank's or employer's list gives effect to policies that wait for their premium; after their first day, from tomorrow. Repeating is safe. Above 10,000 lines or 2 MB, use baolian policy received.",
+    '按银行或单位的缴费名单，使待缴费的保单生效；已过起保日的，自明日起保障。重复提交不会重复登记。超过 1 万行或 2 MB 的名单请交系统管理员导入。',
+    "A bank's or employer's list gives effect to policies that wait for their premium; after their first day, from tomorrow. Repeating is safe. Above 10,000 lines or 2 MB, ask your administrator to import it.",
   ],
   insurer: ['保险公司', 'Insurer'],
   choose: ['请选择', 'Select'],

@@ -150,7 +150,7 @@ function Preview({ name, list, task, onBusy, ...read }: PreviewProps) {
         )
       }
     >
-      <Notice tone={refused || sent.unchanged || sent.asked || write.error ? 'warn' : 'ok'}>
+      <Notice tone={refused || (sent.unchanged && !write.wasOpen) || sent.asked || write.error ? 'warn' : 'ok'}>
         <b>{isIdle ? words.checked(open, refused) : words.recorded(of('recorded').length, refused, open)}</b>
         {sent.unchanged > 0 && !write.wasOpen && <p>{task.unchanged?.(sent.unchanged)}</p>}
         {sent.asked > 0 && <p class="strong">{words.asked(sent.asked)}</p>}
@@ -249,7 +249,12 @@ export function AgreedLists() {
         reading={grantee && to ? { purpose: 'agreed', to } : null}
         inputs={[grantee, to, agreedOn]}
         about={words.aboutAgreed}
-        meanings={{ number: columnWords.number, guardian: columnWords.guardian, status: columnWords.status }}
+        meanings={{
+          name: columnWords.name,
+          number: columnWords.number,
+          guardian: columnWords.guardian,
+          status: columnWords.status,
+        }}
         task={{ linesOfCall: 10_000, send, later: words.laterAgreed }}
       >
         <Select
@@ -281,7 +286,7 @@ export function ReceivedPremiums() {
         reading={{ purpose: 'received' }}
         inputs={[product]}
         about={words.aboutReceived}
-        meanings={{ number: columnWords.number, amount: words.paid, status: columnWords.status }}
+        meanings={{ name: columnWords.name, number: columnWords.number, amount: words.paid, status: columnWords.status }}
         task={{ linesOfCall: 200, send, unchanged: words.unchanged, later: words.laterReceived }}
       >
         <Select label={termWords.product} value={product} onChange={setProduct} options={[['', words.allProducts], ...own]} />

@@ -53,7 +53,7 @@ std::int64_t refund_of_wrong_person(const Split& split, std::int64_t paid) {
 }
 
 void advise_clerk(const claims::PatientAccount& account, Split& split) {
-  std::string en = "the bill named the wrong person: refund the receipt only to whoever paid it";
+  std::string en = "the bill named the wrong person: refund the payment only to whoever paid it";
   std::string zh = "该账单记错了患者，已收款只能退给实际付款人";
   const auto say = [&](const contracts::Words& words, std::int64_t amount) {
     if (amount <= 0) return;
@@ -68,9 +68,9 @@ void advise_clerk(const claims::PatientAccount& account, Split& split) {
   const bool is_due = debt > 0 || (split.two_persons ? split.is_open() : split.due_now_fen < 0);
   if (!is_due && !share && refund <= 0) return;
   if (other) {
-    say({"实际患者还应退款 {}", "The real patient still gets {}"}, split.paid_fen - *other);
+    say({"还应退给实际患者 {}", "The real patient still gets {}"}, split.paid_fen - *other);
     say({"实际患者应交回 {}", "The real patient returns {}"}, *other - split.paid_fen);
-    say({"被记错的参保人还应退款 {}", "The wrongly named person still gets {}"}, refund);
+    say({"还应退给被记错的参保人 {}", "The wrongly named person still gets {}"}, refund);
     say({"被记错的参保人应交回 {}", "The wrongly named person returns {}"}, -refund);
     say(kOwesInsurer,
         debt - std::clamp<std::int64_t>(*other + credited_in(split), 0, held_for_insurers(split)));
