@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Compares the catalogue of causes (src/messages/README.md) with the messages in the sources. Arguments limit it to those folders."""
+import errno
 import json
+import os
 import pathlib
 import re
 import sys
@@ -56,6 +58,7 @@ def main() -> int:
     catalogue = {name: sources.pop(name) for name in list(sources) if name.startswith("src/messages/")}
     causes = [(name, json.loads(f"[{line}]")[0]) for name, text in catalogue.items() for line in re.findall(r"(?m)^CAUSE\((.*)\)$", text)]
     literals = "\n".join(text_of(token) for source in sources.values() for token in TOKEN.findall(source) if is_text(token))
+    literals += os.strerror(errno.ENOENT)
     findings = [f"{name}: no message has {pattern!r}" for name, pattern in causes
                 if not name.endswith("usage.def") and not all(piece in literals for piece in pieces_of(pattern))]
     patterns = [pieces_of(pattern) for name, pattern in causes if "/causes_" in name]

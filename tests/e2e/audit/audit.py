@@ -344,6 +344,9 @@ def ask_payouts(net, ask, claim):
     zone = datetime.datetime.fromtimestamp(own["from_ms"] / 1000, ZONE)
     network.check((zone.day, zone.hour) == (1, 0), f"the month begins in the chain's zone: {zone}")
     ask.ask(AUDITOR, "payouts", "--insurer", "insurer-a", "--month", f"{TODAY.year + 1}-{TODAY:%m}", fine=(1, 2))
+    for question in ("claims", "payouts"):
+        refusal = net.cli(AUDITOR, "audit", question, "--insurer", "hospital-a", fine=(2,))
+        network.check("is no insurer" in refusal["message"], f"a hospital has no list of {question}: {refusal}")
     received = ask.ask(AUDITOR, "claims", "--insurer", "insurer-a")["entries"]
     network.check(claim in [row["claim"] for row in received], f"the claims that the insurer received: {received}")
 

@@ -43,7 +43,7 @@ def receipts(net):
     old_tag = tag_of(net, stay)
     stay.leave("--paid", "22600.00", *old_tag)
     refused(net, "receipt_missing", CASHIER, *leave)  # its screen has the whole refund
-    refused(net, "receipt has changed", CASHIER, *leave, "--paid", "21200.00", *old_tag)
+    refused(net, "collected has changed", CASHIER, *leave, "--paid", "21200.00", *old_tag)
     stay.leave("--paid", "21200.00")
     for total in ("5000.00", "22000.00"):
         refused(net, "may be older", CLERK, *leave, "--paid", total)

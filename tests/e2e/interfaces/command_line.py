@@ -61,6 +61,8 @@ def check_typing_errors():
             ("--profile claim claim lst", "baolian claim has no command 'lst'. Did you mean 'list'?"),
             ("help claim tmeline", "'tmeline'. Did you mean 'timeline'?"),
             ("dash", "'dash'. Did you mean 'dashboard'?"),
+            ("settle", "'settle'. Did you mean 'counter settle'?"),
+            ("refund", "'refund'. See 'baolian --help'."),
             ("xyzzy", "'xyzzy'. See 'baolian --help'."),
             ("--profil x claim list", "baolian has no option '--profil'. Did you mean '--profile'?"),
             ("claim list -json", "'-json'. Did you mean '--json'?"),

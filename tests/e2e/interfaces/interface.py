@@ -351,7 +351,7 @@ def check_languages(net):
                        "claim", "show", "0" * 64, fine=(1,))
 
     for profile, code, chinese in ((net.profile("insurer-a-adjuster"), "not_found", "查无此理赔。请核对编号。"),
-                                   (net.root / "missing.json", "io_failed", "无法读写文件。请检查路径、权限和磁盘空间，或联系系统管理员。")):
+                                   (net.root / "missing.json", "io_failed", "找不到文件或目录。请核对路径。")):
         english = run("LANG=C", profile).stderr
         start = f"baolian: {code}: "
         network.check(start in english and chinese not in english, f"the error is English: {english}")
@@ -359,6 +359,8 @@ def check_languages(net):
         network.check(shown == english.replace(start, f"{start}{chinese}\n  "), f"code, Chinese text, detail: {shown}")
         network.check(run("LANG=zh_CN.UTF-8 LC_ALL=C", profile).stderr == english, "LC_ALL goes before LANG")
         network.check(run("LANG=zh_CN.UTF-8", profile, "--json").stdout == run("LANG=C", profile, "--json").stdout, "JSON has no language")
+        refusal = json.loads(run("LANG=C", profile, "--json").stdout)
+        network.check(refusal.get("node_code") == (code if profile.exists() else None), f"only the node's errors have its code: {refusal}")
 
 
 def check_routes(net, then):

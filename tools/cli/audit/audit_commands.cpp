@@ -71,10 +71,9 @@ Result<std::string> pseudonym_id(const std::string& text) {
 /// An id as it stands in the request: institutions may be named, persons shown as in evidence.
 Result<std::string> list_id(const Context& context, const AuditQuery& query) {
   if (query.id.contains('/')) return pseudonym_id(query.id);
-  const bool is_institution =
-      query.kind.ends_with("_institution") || query.kind.ends_with("_insurer");
-  if (!is_institution) return query.id;
-  TRY(const InstitutionId id, find_institution(context, query.id));
+  const bool is_insurer = query.kind.ends_with("_insurer");
+  if (!is_insurer && !query.kind.ends_with("_institution")) return query.id;
+  TRY(const InstitutionId id, (is_insurer ? find_insurer : find_institution)(context, query.id));
   return id.hex();
 }
 

@@ -152,7 +152,7 @@ Result<Period> month_period(const std::string& month) {
 }
 
 Result<json> ask_payouts(Context& context, const PayoutOptions& options) {
-  TRY(const InstitutionId insurer, find_institution(context, options.query.id));
+  TRY(const InstitutionId insurer, find_insurer(context, options.query.id));
   Period period;
   if (options.month.empty()) {
     TRY(period, read_period(options.query));

@@ -67,7 +67,8 @@ void add_staff_command(CLI::App& group, Context& context) {
   command->add_option("--from", query->from, "first day");
   command->add_option("--to", query->to, "last day, included");
   command->add_option("--employee", query->filters["employee"], "name, or first digits of the id");
-  command->add_option("--action", query->filters["action"], "its beginning, such as consent");
+  command->add_option("--action", query->filters["action"],
+                      "the beginning of a command, such as consent");
   command->add_option("--about", query->filters["about"],
                       "ID number, or first digits of a consent, claim or record");
   command->add_flag("--refused", query->only_refused, "only what was refused");

@@ -67,9 +67,10 @@ Advice advice_of(Verdict verdict, ledger::Language language) {
                  : Advice{"该文件的版本比本程序所知的更新。",
                           "请安装最新版 baolian 后重新验证，在此之前请勿采信。"};
     case Verdict::no_evidence:
-      return is_english ? Advice{"This is not an evidence file.",
-                                 "Name the file that was written with --prove."}
-                        : Advice{"这不是证据文件。", "请指定用 --prove 写出的文件。"};
+      return is_english
+                 ? Advice{"This is not an evidence file.",
+                          "Name the file that was written with --prove. Unpack a ZIP file first."}
+                 : Advice{"这不是证据文件。", "请指定用 --prove 写出的文件；ZIP 文件请先解压。"};
     case Verdict::incomplete:
       return is_english ? Advice{"This file is incomplete: its end is missing.",
                                  "Copy it again, or ask for it again."}

@@ -239,11 +239,12 @@ void print_recomputed(const json& answer) {
 }
 
 void print_payment_outcome(const json& answer, const json& sent) {
-  print_filled(answer,
-               sent["returned"] == true
-                   ? "recorded: returned. The new order is {state}; see 'baolian task list'\n"
-               : sent["unpaid"] == true ? "recorded: not paid\n"
-                                        : "recorded: paid, reference {reference}\n");
+  print_filled(
+      answer,
+      sent["returned"] == true
+          ? "recorded: returned. The new order has the state {state}; see 'baolian task list'\n"
+      : sent["unpaid"] == true ? "recorded: not paid\n"
+                               : "recorded: paid, reference {reference}\n");
 }
 
 void add_payment_outcome(CLI::App& group, Context& context) {

@@ -186,7 +186,7 @@ void add_payment_options(CLI::App& command, DischargeOptions& options) {
   command.add_flag("--confirm-refund", options.confirm_refund,
                    "confirm that --refund or --paid lowers the amount collected");
   command.add_flag("--above-bill", options.above_bill,
-                   "confirm an amount collected above the bill");
+                   "confirm an amount collected above the patient's share before insurance");
 }
 
 /// Names only the options that are given.

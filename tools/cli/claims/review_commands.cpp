@@ -196,6 +196,9 @@ Result<json> prepare(const Context& context, ApiClient& client, const ReviewOpti
       TRY(in.content_hash, Hash::from_hex_text(hash));
       return client.call<v1::ProposeDecision>(options.claim, in);
     }
+    return fail(Errc::not_found,
+                "no open proposal of this claim begins like this, and no file has this name; see "
+                "'baolian claim proposals'");
   }
   TRY(const std::string text, read_json_file(options.proposal, kProposalBytesMax));
   const json proposal = json::parse(text, nullptr, false);
@@ -450,7 +453,7 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
       {"decided_late", "a later payer decided first, without deducting our share"},
       {"earlier_payer_late", "an earlier payer decided after us; ask it for its share"},
       {"earlier_payer_kept",
-       "an earlier payer may have set kept money off against this bill; ask it for its share"},
+       "an earlier payer may have set an overpayment off against this bill; ask it for its share"},
       {"paid_without_cover", "paid for days that are no longer covered"},
       {"cover_ends_in_stay", "the cover ended during the stay"},
       {"gap_closed", "a later enrolment made the cover unbroken; a review corrects it"},
@@ -558,7 +561,7 @@ void print_closed_case(const json& answer) {
   print_filled(answer, "task of {claim} closed\n");
   if (!answer.contains("same_person") && !answer.contains("closed")) {
     fmt::print(
-        "kept money stays paid: later bills set it off only under a yearly deductible or a "
+        "an overpayment stays paid: later bills set it off only under a yearly deductible or a "
         "benefit per year ('claim explain' says which part)\n");
   }
   if (!answer.value("same_person", true)) {
@@ -581,7 +584,7 @@ void add_close_case(CLI::App& group, Context& context) {
        "close the task. No money moves. The difference of 'year_differs' then counts as settled,\n"
        "and the task opens again if a later bill sets it off too. Tell later payers before you\n"
        "collect an excess: they have deducted it.\n\n"
-       "Kept money: close the task if you will not ask the person for it. It stays paid. Later "
+       "Overpayment: close the task if you will not ask the person for it. It stays paid. Later "
        "bills\n"
        "of the policy year pay less only under a yearly deductible or a benefit per year, not "
        "under\n"

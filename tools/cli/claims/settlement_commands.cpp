@@ -597,7 +597,7 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
       "do nothing if the amount collected has changed since a refusal or 'counter show "
       "--json' gave this tag");
   leave->add_flag("--above-bill", options->above_bill,
-                  "confirm an amount above the bill, such as a deposit");
+                  "confirm an amount above the patient's share, such as a deposit");
   leave->add_flag("--confirm-refund", options->confirm_refund,
                   "confirm a refund above what is due, for a stay that another region settles");
   add_accept_option(*leave, options->accept);

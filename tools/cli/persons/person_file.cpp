@@ -6,8 +6,10 @@
 #include <algorithm>
 
 #include "attestation/person_number.h"
+#include "cli/runtime/language.h"
 #include "formats/fhir/person_number.h"
 #include "ledger/genesis.h"
+#include "messages/catalogue.h"
 #include "node/persons/attestation/authorization_codes.h"
 #include "vault/subject_keys.h"
 
@@ -176,8 +178,10 @@ Result<std::string> read_one_code(const std::string& path) {
 
 void note_mistyped_number(const std::string& number) {
   const auto read = fhir::read_person_number(number, {"urn:oid:2.16.156.10011.1.3"});
-  if (read && !read->defect.empty())
-    fmt::print(stderr, "baolian: this is no valid ID number: {}\n", read->defect);
+  if (!read || read->defect.empty()) return;
+  fmt::print(stderr, "baolian: {}\n",
+             is_chinese() ? messages::in_chinese("bad_argument", read->defect)
+                          : "this is no valid ID number: " + read->defect);
 }
 
 }  // namespace baolian::cli

@@ -92,7 +92,8 @@ void add_emergencies_command(CLI::App& audit_group, Context& context) {
   add_command<v1::CountEmergencies>(
       audit_group, context,
       {"emergencies", "Emergency accesses by hospital and doctor",
-       "At a bureau or regulator.\n\nExample:\n  baolian audit emergencies --month 2027-03"},
+       "A hospital sees its own, a bureau or regulator all.\n\nExample:\n  baolian audit "
+       "emergencies --month 2027-03"},
       print_emergency_counts);
 }
 

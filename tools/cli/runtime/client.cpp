@@ -489,7 +489,9 @@ void Context::failed(const Error& error) {
   }
   if (json) {
     nlohmann::json out = {{"code", std::string(errc_name(error.code))}, {"message", error.context}};
-    const auto details = messages::details_of(without_advice(code_and_message(error).second));
+    const auto [code, message] = code_and_message(error);
+    if (message.size() < error.context.size()) out["node_code"] = code;
+    const auto details = messages::details_of(without_advice(message));
     if (!details.empty()) out["details"] = details;
     if (!stopped_task.is_null()) {
       out.update({{"task", stopped_task}, {"fingerprint", stopped_task.at("fingerprint")}});

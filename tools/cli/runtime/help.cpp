@@ -1,6 +1,7 @@
 #include "cli/runtime/help.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -135,12 +136,12 @@ std::size_t typing_errors(std::string_view a, std::string_view b) {
   return cost[a.size()][b.size()];
 }
 
-/// Empty if more than half of the word is wrong for each name. A beginning counts as one error.
+/// Empty if more than a third of the word is wrong for each name. A beginning counts as one error.
 std::string nearest_name(const std::string& typed, const Words& names) {
   const std::string word =
       CLI::detail::to_lower(typed.substr(std::min(typed.find_first_not_of('-'), typed.size())));
   std::string nearest;
-  std::size_t fewest = word.size() / 2 + 1;
+  std::size_t fewest = (word.size() + 1) / 3 + 1;
   for (const std::string& name : names) {
     const std::size_t errors =
         name != word && name.starts_with(word) ? 1 : typing_errors(word, name);
@@ -149,6 +150,15 @@ std::string nearest_name(const std::string& typed, const Words& names) {
     nearest = name;
   }
   return nearest;
+}
+
+/// "counter settle", for a word that lacks its group. Several are joined by commas.
+std::string commands_named(const CLI::App& command, const std::string& word) {
+  Words found;
+  for (const CLI::App* group : command.get_subcommands({})) {
+    if (command_below(*group, word) != nullptr) found.push_back(group->get_name() + " " + word);
+  }
+  return fmt::format("{}", fmt::join(found, "', '"));
 }
 
 std::string unknown_word_text(const CLI::App& command, const std::string& word, bool in_chinese) {
@@ -164,7 +174,8 @@ std::string unknown_word_text(const CLI::App& command, const std::string& word, 
     for (const CLI::App* below : command.get_subcommands({})) names.push_back(below->get_name());
   }
   const std::string place = typed_name(command);
-  const std::string nearest = nearest_name(word, names);
+  std::string nearest = commands_named(command, word);
+  if (nearest.empty()) nearest = nearest_name(word, names);
   const std::string meant = (is_option ? "--" : "") + nearest;
   if (in_chinese) {
     return fmt::format("{} 没有{} '{}'。{}用法见 '{} --help'。", place, is_option ? "选项" : "命令",

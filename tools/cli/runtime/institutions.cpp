@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -69,6 +70,17 @@ Result<InstitutionId> find_institution(const Context& context, const std::string
   }
   TRY(const std::string id, matches.only_id("institution", text));
   return InstitutionId::from_hex_text(id);
+}
+
+Result<InstitutionId> find_insurer(const Context& context, const std::string& text) {
+  TRY(const InstitutionId id, find_institution(context, text));
+  TRY(const nlohmann::json chain, context.get("/v1/governance"));
+  for (const auto& row : chain.value("institutions", nlohmann::json::array())) {
+    if (row.at("institution") == id.hex() &&
+        std::count(row.at("kinds").begin(), row.at("kinds").end(), "insurer") == 0)
+      return fail(Errc::bad_argument, fmt::format("'{}' is no insurer", text));
+  }
+  return id;
 }
 
 Result<std::string> product_called(const Context& context, const std::string& name) {

@@ -12,6 +12,9 @@ namespace baolian::cli {
 /// Errc::not_found with the names that exist; Errc::bad_argument with their ids if several fit.
 Result<InstitutionId> find_institution(const Context& context, const std::string& text);
 
+/// The same, but Errc::bad_argument for another kind of institution: its empty list would mislead.
+Result<InstitutionId> find_insurer(const Context& context, const std::string& text);
+
 /// The id of the product that has this Chinese or English name in one of its versions. Asks the
 /// node and fails as find_institution() does.
 Result<std::string> product_called(const Context& context, const std::string& name);

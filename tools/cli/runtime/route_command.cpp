@@ -66,11 +66,8 @@ void add_input_option(CLI::App& command, const std::string& name, const std::str
     ASSERT(input.field.kind == InputKind::number || input.field.kind == InputKind::count);
     option = command.add_option_function<std::uint64_t>(name, keep, help);
     const std::uint64_t least = input.rule.is_positive ? 1 : 0;
-    if (input.rule.max > 0) {
-      option->check(CLI::Range(least, input.rule.max));
-    } else if (input.rule.is_positive) {
-      option->check(CLI::PositiveNumber);
-    }
+    const std::uint64_t most = input.rule.max > 0 ? input.rule.max : UINT32_MAX;
+    if (input.rule.max > 0 || least > 0) option->check(CLI::Range(least, most));
   }
   if (!input.names.empty()) {
     option->check(CLI::IsMember(std::vector<std::string>(input.names.begin(), input.names.end())));

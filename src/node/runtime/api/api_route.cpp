@@ -30,7 +30,7 @@ Result<void> Roles::require(const contracts::MemberState& member) const {
   if (allow(member)) return ok();
   return fail(Errc::not_authorized,
               fmt::format("your roles on the chain do not allow this; it takes {}; use the profile "
-                          "of a member who has one",
+                          "of a user who has one",
                           fmt::join(names(), " or ")));
 }
 

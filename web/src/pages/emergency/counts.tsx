@@ -59,7 +59,7 @@ export function EmergencyCounts() {
     months.map(([one]) => one),
   );
   const [chosen, setChosen] = useState<Chosen & { month: string }>();
-  const counts = useLoad(() => api.get('/v1/audit/emergencies', { query: { month } }), [month]);
+  const counts = useLoad(() => api.get('/v1/audit/emergencies', { query: { month } }), [month, chosen]);
   if (chosen?.month === month) return <Listed month={month} chosen={chosen} onBack={() => setChosen(undefined)} />;
   const listButton = (of: Hospital, doctor?: string) => (
     <button type="button" class="button small" onClick={() => setChosen({ of, doctor, month })}>

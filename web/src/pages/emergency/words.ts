@@ -94,7 +94,7 @@ export const words = defineWords({
   listed: (n: number) => [`${count(n)} 次紧急调阅。`, `${plural(n, 'emergency access', 'emergency accesses')}.`],
   backToCounts: ['返回统计', 'Back to the counts'],
   provesAll: [
-    '证据不限于紧急调阅：它是该医院此期间全部调阅的完整清单。只有完整的清单才能证明没有遗漏。',
+    '证据不限于紧急调阅：它是该医院此期间全部获准调阅的完整清单。只有完整的清单才能证明没有遗漏。',
     "The evidence is not only about emergencies. It has all of the hospital's accesses in the period, because only a whole list proves that none is missing.",
   ],
 });

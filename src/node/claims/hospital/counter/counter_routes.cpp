@@ -607,7 +607,7 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
   if (const auto recorded = record_looks(*this, call, {outcome.encounter}); !recorded) {
     return rewrap(
         recorded.error(), recorded.error().code,
-        "the bill is reported, but the split cannot be shown: " + cause_of(recorded.error()));
+        "the bill is reported, but the breakdown cannot be shown: " + cause_of(recorded.error()));
   }
   wait_for_payers(splits_, outcome.encounter, end);
   TRY(const Split split, certified_split(call, outcome.encounter));
@@ -615,9 +615,10 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
   const auto newest = sent ? reported_.report_of(outcome.encounter) : std::nullopt;
   std::string message = outcome.message;
   if (newest && !newest->has_decision && newest->bill != sent) {
-    add_to_message(message,
-                   "another request has replaced this bill meanwhile, so check whether the split "
-                   "shows the right one");
+    add_to_message(
+        message,
+        "another request has replaced this bill meanwhile, so check whether the breakdown "
+        "shows the right one");
   }
   const auto is_withdrawn = [](const auto& one) {
     return one.claim.phase == contracts::ClaimPhase::withdrawn;

@@ -36,7 +36,7 @@ std::optional<std::int64_t> total_due(const LeaveFacts& facts) {
 Result<std::optional<std::int64_t>> total_without_amount(const LeaveFacts& facts) {
   const Split& split = facts.split;
   if (split.is_exported())
-    return ask_for_total("Another region settles this stay, and needs the true receipt");
+    return ask_for_total("Another region settles this stay, and needs the amount collected");
   if (split.receipt_missing || split.refund_unconfirmed || split.paid_is_assumed ||
       split.share_is_unknown) {
     return ask_for_total("This node does not know what is due for this stay");
@@ -84,7 +84,7 @@ std::optional<Error> doubt_about_total(const LeaveFacts& facts, const LeaveReque
   if (journal.as_booked(facts.money).is_above_bill(stated.total) && !request.is_above_bill) {
     const auto open = static_cast<std::int64_t>(facts.money.versions.back().open);
     return refuse(ApiCode::receipt_above_bill,
-                  "nothing was done. The receipt of " + signed_money(stated.total, split.currency) +
+                  "nothing was done. The payment of " + signed_money(stated.total, split.currency) +
                       " is above the patient's share before insurance of " +
                       signed_money(open, split.currency) +
                       ". Correct it, or confirm it with --above-bill (above_bill in a request)");
@@ -93,8 +93,8 @@ std::optional<Error> doubt_about_total(const LeaveFacts& facts, const LeaveReque
   if (split.is_exported() && !split.receipt_missing && !request.is_refund_confirmed &&
       stated.total < std::min(journal.total(), due.value_or(journal.total()))) {
     return refuse(ApiCode::refund_differs,
-                  "nothing was done. This receipt says that the hospital paid back more than was "
-                  "due, which the patient can then owe. Correct the receipt, or confirm it with "
+                  "nothing was done. This total says that the hospital paid back more than was "
+                  "due, which the patient can then owe. Correct the total, or confirm it with "
                   "--confirm-refund (confirm_refund in a request)");
   }
   if (journal.entries.empty() || request.tag) return std::nullopt;
@@ -138,7 +138,7 @@ Result<Leaving> leave_counter(const LeaveFacts& facts, const LeaveRequest& reque
   if (before.has(request.id)) return out;
   if (request.tag && *request.tag != facts.tag) {
     return fail(Errc::request_conflict,
-                "nothing was done. The receipt has changed since you saw it. "
+                "nothing was done. The amount collected has changed since you saw it. "
                 "Look at the stay again before you take or pay out money");
   }
   if (request.wrong_person_paid && !money.versions.back().is_of_other_person) {
@@ -195,7 +195,7 @@ Result<std::string> author_of_total(const Services& services, const StayJournal&
 
 Error colleagues_total(const std::string& author, std::int64_t total, const std::string& currency) {
   return fail(Errc::request_conflict,
-              "this receipt is recorded already: " + author + " recorded a total payment of " +
+              "this payment is recorded already: " + author + " recorded a total payment of " +
                   signed_money(total, currency) +
                   ", less refunds. Do not hand out or collect the money again. If you already "
                   "have, record the true total");

@@ -81,9 +81,9 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   if (locked) TRY(homes_.exchange(*locked, stay, sender));
   Result<Split> split = recorded ? splits_.read(stay) : Result<Split>(recorded.error());
   if (!split) {
-    return rewrap(
-        split.error(), split.error().code,
-        "the patient has left, but the split cannot be shown: " + cause_of(split.error()));
+    return rewrap(split.error(), split.error().code,
+                  "the patient has checked out, but the breakdown cannot be shown: " +
+                      cause_of(split.error()));
   }
   add_reasons(*split, std::chrono::steady_clock::now() + kReasonsWaitAtLeaving);
   return v1::Leave::Out{*std::move(split), *is_new ? std::nullopt : std::optional(true)};

@@ -124,7 +124,7 @@ Result<void> check_total_of_bill(const StayJournal& journal, const BilledStay& s
                                  const MoneyMessage& message) {
   if (stay.money.is_at_counter) {
     return fail(Errc::bad_argument,
-                "the patient is still at the counter. Send the bill without a receipt, and record "
+                "the patient is still at the counter. Send the bill without a payment, and record "
                 "the payment with 'baolian counter leave'");
   }
   const CounterOptions& counter = message.counter;
@@ -135,9 +135,10 @@ Result<void> check_total_of_bill(const StayJournal& journal, const BilledStay& s
     return ok();
   }
   if (journal.as_booked(stay.money).is_above_bill(total) && !counter.is_above_bill) {
-    return refuse(ApiCode::receipt_above_bill,
-                  "nothing was done. The receipt is above the patient's share before insurance. "
-                  "Correct it, or confirm it with --above-bill (above_bill in a request)");
+    return refuse(
+        ApiCode::receipt_above_bill,
+        "nothing was done. The amount collected is above the patient's share before insurance. "
+        "Correct it, or confirm it with --above-bill (above_bill in a request)");
   }
   // The order of two versions is also that of their totals.
   if (journal.entries.empty() || (stay.is_new_version && journal.receipt().came_with_bill))

@@ -145,7 +145,7 @@ Result<std::vector<BillFault>> own_faults(const Services& services, const Report
 }  // namespace
 
 std::string faults_message(const std::vector<BillFault>& faults) {
-  std::string text = "nothing was reported. Faults:";
+  std::string text = "nothing was reported. Validation errors:";
   for (std::size_t i = 0; i < std::min(faults.size(), kFaultsInMessageMax); ++i) {
     text += " (" + std::to_string(i + 1) + ") " + faults[i].text + ".";
   }

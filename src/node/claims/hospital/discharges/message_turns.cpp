@@ -37,7 +37,7 @@ Result<void> check_one_stay(const MessageOptions& options, const fhir::Discharge
   if (stays <= 1 || (!options.paid && !options.refund && !options.bill_version)) return ok();
   if (!file.skipped.empty() && file.skipped.back().is_lost_end) return file.skipped.back().error;
   return fail(Errc::bad_argument,
-              "a receipt, refund or bill version is for one stay, and this file has " +
+              "a payment, refund or bill version is for one stay, and this file has " +
                   std::to_string(stays) + "; send each stay alone");
 }
 

@@ -80,7 +80,7 @@ void note_partial_refund(const Services& services, const BillTotals& totals, std
   add_to_message(note, "WARNING: the refund is " + rest +
                            " below the fall of the bill, so that much counts as never paid. A "
                            "refund includes the insurers' part. If the patient did pay it, "
-                           "correct the receipt with 'baolian counter leave --paid'");
+                           "correct the amount collected with 'baolian counter leave --paid'");
 }
 
 /// A patient may wait, so the syncs of the two records overlap.

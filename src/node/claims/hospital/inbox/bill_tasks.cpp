@@ -581,7 +581,7 @@ void add_bill_tasks(const Services& services, const BillTaskParts& parts) {
                       "billing system, and choose one. For a patient at the counter, repeat "
                       "`counter settle` with --accept instead."));
   tasks.add(stay_kind(services, parts, "bill_faults",
-                      "The newest bill of the stay is not reported. Send it again with the fault "
+                      "The newest bill of the stay is not reported. Send it again with the error "
                       "corrected, or take one of the choices."));
   TaskKind draft = stay_kind(services, parts, "draft_waits",
                              "A draft has waited for 14 days. Settle it, or discard it.");

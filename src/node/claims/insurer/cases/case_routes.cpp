@@ -339,9 +339,9 @@ Result<v1::CloseCase::Out> close_case(const Staff& staff, const ApiCall& call,
     return v1::CloseCase::Out{.claim = id};
   }
   return fail(Errc::bad_argument,
-              in.name.empty() ? "the claim has no corrected bill to look at, no kept money and no "
-                                "case of its payout; a claim in review ends with a decision"
-                              : "the claim has no such case; 'baolian claim cases' lists them");
+              in.name.empty() ? "the claim has no corrected bill to look at, no overpayment and no "
+                                "task for its payout; a claim in review ends with a decision"
+                              : "the claim has no such task; 'baolian claim cases' lists them");
 }
 
 Result<v1::ListManualReviews::Out> list_policies(const Staff& staff, const ApiCall&,

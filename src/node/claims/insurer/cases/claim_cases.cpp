@@ -14,7 +14,7 @@ namespace {
 constexpr auto kCaseKinds = std::to_array<CaseKind>({
     {"review_requested",
      "The insured person asks for a review. Two adjusters decide with 'claim review'."},
-    {"decision", "The program does not decide the claim. Decide it with 'claim review'."},
+    {"decision", "The claim needs manual review. Decide it with 'claim review'."},
     {"staff_only",
      "The insured person lets no program read the bill. Fetch it with 'record request CLAIM "
      "--purpose HPAYMT', then take the claim over with 'claim to-person'."},
@@ -50,7 +50,7 @@ constexpr auto kCaseKinds = std::to_array<CaseKind>({
      "A later payer decided first, and did not deduct this share. Run 'policy recompute'."},
     {"earlier_payer_late", "An earlier payer decided after this one. Run 'policy recompute'."},
     {"earlier_payer_kept",
-     "An earlier payer may have set kept money off against this bill. Run 'policy recompute'."},
+     "An earlier payer may have set an overpayment off against this bill. Run 'policy recompute'."},
     {"second_policy", "A second policy of the year began with new sums. Run 'policy recompute'."},
     {"own_stay",
      "This institution is both hospital and insurer of the stay, so nobody can countersign. "

@@ -54,8 +54,9 @@ Result<void> confirm_doubts(const ApiCall& call, const v1::ProposeDecision::In& 
   task.facts.push_back({.name = "decisions", .text = std::to_string(content.number - 1)});
   TRY(call.services.tasks.confirm(
       call, task, in.accept,
-      refuse(ApiCode::confirmation_needed,
-             "nothing was signed, because the node has doubts; 'claim options' has more")));
+      refuse(
+          ApiCode::confirmation_needed,
+          "nothing was signed, because the claim has referral reasons; 'claim options' has more")));
   return ok();
 }
 

@@ -139,7 +139,7 @@ Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, Payment
   return fail(Errc::bad_argument,
               "no order of this claim is held after a correction; 'baolian payment list' says why "
               "an order waits. Only an order that is known to be unpaid can be lowered, and only "
-              "by the kept part. If it may have been paid, first run 'baolian payment outcome'");
+              "by the overpayment. If it may have been paid, first run 'baolian payment outcome'");
 }
 
 }  // namespace baolian::node
