@@ -300,7 +300,7 @@ void add_payment_commands(CLI::App& app, Context& context) {
       list->add_flag("--amounts,!--no-amounts", *amounts, "with amounts, recorded; or without");
   auto limit = std::make_shared<std::uint32_t>(1'000);
   list->add_option("--limit", *limit, "with amounts: the newest so many, 1000 if not given")
-      ->check(CLI::PositiveNumber);
+      ->check(CLI::Range(1U, UINT32_MAX));
   const auto state =
       add_optional(*list, "--state", "only ordered, refused, paid, posted, cancelled or returned");
   const auto payees = add_switch(*list, "--payees", "also amounts and payees' numbers, recorded");

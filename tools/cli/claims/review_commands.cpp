@@ -553,7 +553,7 @@ void add_cases(CLI::App& group, Context& context) {
       "Example:\n  baolian claim cases --limit 20");
   auto limit = std::make_shared<std::size_t>(0);
   list->add_option("--limit", *limit, "only the most urgent so many claims")
-      ->check(CLI::PositiveNumber);
+      ->check(CLI::Range(1U, UINT32_MAX));
   list->callback([limit, &context] { show(context, ask_cases(context, *limit), print_cases); });
 }
 

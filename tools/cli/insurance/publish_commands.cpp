@@ -129,7 +129,7 @@ void add_options(CLI::App& command, PublishOptions& options, const char* id_name
   command.add_option(id_name, options.id,
                      "id of an earlier version, or a product's name; without it a new id is made");
   command.add_option("--version-number", options.version, "1, or the next one of that id")
-      ->check(CLI::PositiveNumber);
+      ->check(CLI::Range(1U, UINT32_MAX));
 }
 
 void print_policy(const json& policy) {
