@@ -33,7 +33,7 @@ TEST_CASE("messages: details have types") {
   CHECK(details_of("this node has no block 1070; its newest is 12") ==
         json{{"height", 1070}, {"newest", 12}});
   CHECK(details_of("the payouts are posted, so the refund is at least 3,000.50. Send it") ==
-        json{{"refund_fen", 300050}});
+        json{{"minimum_fen", 300050}});
   CHECK(details_of("you are the payer of this account; 甲医院 confirms it") ==
         json{{"institution", "甲医院"}});
   CHECK(details_of("this node has no block abc; its newest is 12") == json{{"newest", 12}});

@@ -344,6 +344,8 @@ def benefit_above_bill(net):
     file = bill(net, 10, person, [("bed", 400, "A")], {"basic-pool": 300})
     shows(screen(net, "preview", file), "10,250.00 agreed", "the hospital pays the patient 10,150.00")
     shows(screen(net, "settle", file, "--wait-ms", 30000), "the hospital now pays the patient 10,150.00", "when the hospital has paid the patient")
+    stop = counter(net, "leave", stay, "--paid=-10150.01", fine=(3,))
+    check((stop["node_code"], stop["details"]) == ("confirmation_needed", {"payout_fen": 1015001}), f"more than is due is not paid out: {stop}")
     left = counter(net, "leave", stay, "--paid=-150.00")
     check((left["paid_fen"], left["due_now_fen"]) == (-15000, -1000000), f"a part is handed out: {left}")
     shows(screen(net, "print", stay, "--language", "en"), "the counter pays you the rest")

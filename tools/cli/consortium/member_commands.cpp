@@ -112,7 +112,8 @@ void add_new(CLI::App& group, Context& context) {
                       "name and version, if it is a service account");
   command->add_option("--responsible", options->responsible,
                       "the person in charge of a service account");
-  command->add_option("--days", options->days, "how long the user is valid; without it: no end");
+  command->add_option("--days", options->days, "how long the user is valid; without it: no end")
+      ->check(CLI::Range(1, 36500));
   command->add_option("--passphrase-file", options->member.passphrase_file,
                       "for scripts: the user's own file with the passphrase");
   command->footer(

@@ -28,6 +28,7 @@
 #include "node/runtime/api/api_auth.h"
 #include "node/runtime/base/config.h"
 #include "node/runtime/base/json_file.h"
+#include "node/runtime/base/refusal.h"
 
 namespace baolian::cli {
 namespace {
@@ -99,9 +100,11 @@ Error api_error(unsigned status, const std::string& body) {
   return fail(code, fmt::format("the node answered with HTTP status {}", status));
 }
 
-/// An error of the node begins with its own code, in quotation marks, which says more than ours.
+/// An error of the node or the chain begins with its own code, which says more than ours.
 std::pair<std::string_view, std::string_view> code_and_message(const Error& error) {
   const std::string_view text = error.context;
+  if (const auto name = node::refusal_name(error); !name.empty() && text.starts_with(name))
+    return {name, text.substr(std::min(text.size(), name.size() + 2))};
   const std::size_t end = text.find("\": ");
   if (!text.starts_with('"') || end == std::string_view::npos) return {errc_name(error.code), text};
   return {text.substr(1, end - 1), text.substr(end + 3)};

@@ -3,6 +3,7 @@
 #include "contracts/codes.h"
 #include "crypto/random.h"
 #include "ledger/transaction.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/submit/transaction_messages.h"
 
 namespace baolian::cli {
@@ -21,8 +22,8 @@ Error refused(std::uint16_t code) {
                 "kind_reserved: this network has protocol version 1, which does not know this "
                 "operation. Its institutions can change to version 2: baolian gov upgrade");
   }
-  return fail(Errc::rejected, std::string(entry->name) + ": " + std::string(entry->sentence) + " " +
-                                  std::string(entry->advice));
+  return node::refuse(Errc::rejected, entry->code,
+                      std::string(entry->sentence) + " " + std::string(entry->advice));
 }
 
 Result<node::TransactionOutcome> send_once(ApiClient& client, const std::string& message) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <iostream>
 
+#include "cli/runtime/language.h"
 #include "cli/runtime/route_command.h"
 #include "cli/runtime/stop_dialog.h"
 #include "cli/runtime/terminal.h"
@@ -92,7 +93,9 @@ std::string facts_text(const json& task) {
       out += fmt::format("  choice {}:\n", text_at(fact, "choice"));
     }
     std::string name = text_at(fact, "name");
-    if (name == "fault_zh") continue;
+    // The node gives a validation error in both languages.
+    if (name == "fault_zh" && !is_chinese()) continue;
+    if (name == "fault_zh") name = "问题";
     std::ranges::replace(name, '_', ' ');
     out += (choice.empty() ? "  " : "    ") + name + ":";
     if (fact.at("fen").is_number()) out += " " + money_at(fact, "fen", text_at(task, "currency"));

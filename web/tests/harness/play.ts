@@ -1,6 +1,6 @@
 // Plays the stories that were imported before this file.
 
-import { browser, findings, net, stories, takePicture } from '.';
+import { browser, findings, net, stories, takePicture, waitFor } from '.';
 import { losses } from './lost_answers';
 
 async function describeFailure(name: string, error: unknown) {
@@ -25,8 +25,10 @@ for (const { name, play, losesAnswers } of selected) {
   losses.areOn = losesAnswers ?? 'BAOLIAN_LOSSY' in process.env;
   losses.kinds.clear();
   const startMs = Date.now();
-  await play().catch((error) => describeFailure(name, error));
-  if (losesAnswers && losses.kinds.size === 0) findings.add('no answer was lost');
+  // The feed can show a write before its answer arrives.
+  await play()
+    .then(() => waitFor('an answer is lost', async () => !losesAnswers || losses.kinds.size > 0))
+    .catch((error) => describeFailure(name, error));
   console.log(`${findings.size ? 'FAILED' : 'ok'} ${((Date.now() - startMs) / 1000).toFixed(1)} s: ${name}`);
   if (losses.kinds.size) console.log(`  lost answers: ${[...losses.kinds].join(' ')}`);
   for (const finding of findings) console.log(`  ${finding}`);

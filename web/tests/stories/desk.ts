@@ -203,7 +203,7 @@ async function upholdReview(page: Page, claim: string) {
     proposals.find((one: Json) => one.claim === claim).content_hash,
   );
   await page.getByRole('heading', { name: 'a letter is due' }).waitFor();
-  await page.locator('dl', { hasText: /Difference0.00/ }).waitFor();
+  await page.locator('dl', { hasText: /last decision0.00/ }).waitFor();
   assert.equal((await net.get(ADJUSTER, `/v1/payments?claim=${claim}&amounts=0`)).payments.length, 1);
   await button(page, 'Compute again').click();
   await see(page, 'The bill gives the same payout');

@@ -62,5 +62,5 @@ lossyStory("a hospital's officer sees whose records a login opened, and confirms
   await press(page, 'Close as violation');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await press(page, /^Violation$/);
-  await row.getByText('Violation', { exact: true }).waitFor();
+  await row.getByText(/^Violation · /).waitFor();
 });

@@ -97,6 +97,12 @@ std::optional<Error> doubt_about_total(const LeaveFacts& facts, const LeaveReque
                   "due, which the patient can then owe. Correct the total, or confirm it with "
                   "--confirm-refund (confirm_refund in a request)");
   }
+  if (journal.entries.empty() && stated.total < std::min<std::int64_t>(due.value_or(0), 0)) {
+    return refuse(ApiCode::confirmation_needed,
+                  "nothing was done. This total says that the hospital pays out " +
+                      signed_money(-stated.total, split.currency) +
+                      ", which is more than is due. Check its sign");
+  }
   if (journal.entries.empty() || request.tag) return std::nullopt;
   return refuse(ApiCode::confirmation_needed,
                 "nothing was done. This total is not what is due, and may be older than the "
