@@ -218,7 +218,7 @@ TEST_CASE("lists: a row whose status is not yes is refused") {
                                              {"status", "OK", "E51"}}) {
     const std::string list = fmt::format("身份证号,{}\n#1,{}\n#2,{}\n", one[0], one[1], one[2]);
     INFO(list);
-    expect(import_list(list), "1", "status does not confirm");
+    expect(import_list(list), "1", "status is empty or does not fit");
     expect(import_list(list, {.rows = "B=" + one[1]}), "1", "line 3 (by column B)");
     const bool refuses = is_any(one[2], {"不通过", "同意（已撤回）", "未支付"});
     expect(import_list(list, {.columns = "ignore=B"}), refuses ? "1 2?" : "1 2", "unread B");

@@ -56,8 +56,9 @@ def name_wrong_fields(net, record):
     wrapped = {"person": {"value": PERSON}, "content_base64": "dGV4\ndA=="}
     refuse(net, DOCTOR, "POST", "/v1/records", wrapped, 400, "'content_base64'", "line breaks")
     refuse(net, COMPLIANCE, "GET", log + "&form_ms=1", "", 400, "'form_ms'", "from_ms")
-    details = refuse(net, COMPLIANCE, "GET", log + "&limit=0", "", 400, "'limit'")["details"]
-    network.check(details["field"] == "limit" and details["limit"] > 1, f"the details have types: {details}")
+    refuse(net, COMPLIANCE, "GET", log + "&limit=0", "", 400, "'limit'")
+    details = refuse(net, OFFICER, "GET", "/v1/tasks?limit=1001", "", 400)["details"]
+    network.check(details == {"field": "limit", "limit": 1000}, f"the details have types: {details}")
     refuse(net, COMPLIANCE, "GET", log + "&from_ms=2&to_ms=1", "", 400, "'to_ms'")
     for target in ("/v1/claims?filed_from_ms=2&filed_to_ms=1", "/v1/payments?from_ms=2&to_ms=1"):
         refuse(net, "insurer-a-adjuster", "GET", target, "", 400, "the period ends before it begins")

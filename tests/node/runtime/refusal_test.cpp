@@ -19,7 +19,8 @@ TEST_CASE("refusals: a system is told to send its business again after the upgra
   const net::HttpResponse answer = api::error_response(check_business_allowed(3).error());
   CHECK(answer.status == 503);
   CHECK(net::find_header(answer.headers, "Retry-After") == "60");
-  CHECK(answer.body.starts_with(R"({"code":"upgrade_required","message":"This network has )"));
+  CHECK(answer.body.starts_with(R"({"code":"upgrade_required","details":{"needed":4,"version":3},)"
+                                R"("message":"This network has )"));
 }
 
 TEST_CASE("refusals: one operation makes a transaction business", "[node]") {
