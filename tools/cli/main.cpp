@@ -1,6 +1,7 @@
 /// baolian(1): the command line of hospitals, insurers, auditors. Thin: every command speaks to the
 /// API of the profile's node, or works on files alone (network init, discharge --dry-run, verify).
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdio>
 
 #include "cli/claims/account_commands.h"
@@ -97,7 +98,8 @@ int end_parsing(const CLI::App& app, baolian::cli::Context& context, const CLI::
     context.failed(baolian::fail(baolian::Errc::bad_argument, *removed));
   } else if (const auto unknown = baolian::cli::advice_on_unknown_word(app, context, arguments)) {
     std::fprintf(stderr, "%s\n", unknown->c_str());
-  } else if (error.get_exit_code() != 0 && baolian::cli::is_chinese() && !context.json) {
+  } else if (error.get_exit_code() != 0 && baolian::cli::is_chinese() &&
+             !std::ranges::contains(arguments, "--json")) {
     std::fprintf(stderr, "%s\n  %s\n", baolian::messages::usage_in_chinese(error.what()).c_str(),
                  error.what());
   } else if (app.exit(error) == 0) {
