@@ -83,6 +83,8 @@ def check_chinese_errors():
             ("claim list surplus", "有多余的参数：surplus。"),
             ("--profile", "--profile 后面缺少取值。"),
             ("--timeout-ms soon claim list", "--timeout-ms 的取值无法识别。"),
+            ("record list --limit 0", "--limit 须大于 0。"),
+            ("record list --limit 5000", "--limit 的取值须在 1 至 1000 之间。"),
             ("--evidence-version 99 claim list", "--evidence-version 的取值须在")]:
         first, english = run(line, CHINESE, 2).splitlines()
         check(chinese in first and english.strip() in run(line, code=2), f"{line}: {first} {english}")

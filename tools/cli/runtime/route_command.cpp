@@ -66,8 +66,15 @@ void add_input_option(CLI::App& command, const std::string& name, const std::str
     ASSERT(input.field.kind == InputKind::number || input.field.kind == InputKind::count);
     option = command.add_option_function<std::uint64_t>(name, keep, help);
     const std::uint64_t least = input.rule.is_positive ? 1 : 0;
-    const std::uint64_t most = input.rule.max > 0 ? input.rule.max : UINT32_MAX;
-    if (input.rule.max > 0 || least > 0) option->check(CLI::Range(least, most));
+    if (input.rule.max > 0) {
+      option->check(CLI::Range(least, input.rule.max));
+    } else if (input.rule.is_positive) {
+      option->check([](const std::string& text) {
+        const bool is_above_0 =
+            !text.starts_with('-') && text.find_first_not_of('0') != std::string::npos;
+        return is_above_0 ? "" : "must be above 0";
+      });
+    }
   }
   if (!input.names.empty()) {
     option->check(CLI::IsMember(std::vector<std::string>(input.names.begin(), input.names.end())));
