@@ -73,7 +73,9 @@ bool repeats_lines(const contracts::Decision& standing, const contracts::Decisio
 
 Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBefore& before,
                               const NewBlinding& new_blinding, contracts::ClaimsDecide& content) {
-  if (decision.after.values.size() > contracts::kSettledAccumulatorsMax) {
+  // Later engines commit to no sums.
+  if (decision.engine < contracts::kEngineVersionMax &&
+      decision.after.values.size() > contracts::kSettledAccumulatorsMax) {
     return fail(Errc::limit_exceeded,
                 "the decision moves more than " +
                     std::to_string(contracts::kSettledAccumulatorsMax) +

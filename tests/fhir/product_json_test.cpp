@@ -90,7 +90,7 @@ TEST_CASE("product json: the members of format 3 survive the file and the chain"
         contracts::SettlementTerms{2, contracts::PublicSettlementRule::confirmed});
   CHECK(product->liabilities[0].base == contracts::ExpenseBase::inside_catalogue);
   CHECK(product->liabilities[0].reports ==
-        std::vector{contracts::ReportKind::pharmacy_sale, contracts::ReportKind::therapy_course});
+        std::vector{contracts::BillKind::pharmacy_sale, contracts::BillKind::therapy_course});
   const Bytes content = contracts::encode_product(*product);
   CHECK(contracts::encode_product(*read_product_json(write_product_json(*product))) == content);
   CHECK(write_product_json(*contracts::decode_product(content)) == write_product_json(*product));

@@ -74,6 +74,13 @@ constexpr std::uint16_t pre_existing_accumulator(std::uint16_t group) {
 constexpr std::uint16_t granted_accumulator(std::uint16_t group) {
   return static_cast<std::uint16_t>(0x4000U | group);
 }
+/// What is used of a sublimit, by its number, and the day or month in which that was.
+constexpr std::uint16_t sublimit_accumulator(std::uint16_t sublimit) {
+  return static_cast<std::uint16_t>(0x1000U | sublimit);
+}
+constexpr std::uint16_t period_accumulator(std::uint16_t sublimit) {
+  return static_cast<std::uint16_t>(0x0800U | sublimit);
+}
 constexpr std::uint16_t liability_accumulator(std::uint16_t liability) {
   return static_cast<std::uint16_t>(0x8000U | liability);
 }
@@ -85,7 +92,7 @@ struct Accumulators {
 
   FIELDS(Accumulators){
       FIELD(total_paid, "under this policy, minor units"),
-      FIELD(values, set_of(64), "others; absent = 0"),
+      FIELD(values, set_of(128), "others; absent = 0"),
   };
   std::uint64_t value(std::uint16_t id) const;
   bool has(std::uint16_t id) const;
@@ -163,6 +170,8 @@ struct RulingEntries {
   std::vector<ItemClass> item_classes{};
   std::vector<RefusedItem> refused_items{};
   std::vector<RecognizedExpense> expenses{};
+  /// Instead of those of the bill. Not encoded here: see node/runtime/base/decision_file.h.
+  FactValues facts{};
 
   FIELDS(RulingEntries){
       FIELD(item_classes, set_of(kItemsMax), "instead of the classes on the bill"),

@@ -3,6 +3,7 @@
 #include <map>
 #include <tuple>
 
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/rules.h"
 
 namespace baolian::contracts {
@@ -257,6 +258,10 @@ std::optional<Ruling> carried_ruling(const DecisionInput& earlier, const Decisio
                            !out.entries.item_classes.empty();
   if (input.engine >= 5 && has_entries &&
       treatment_of(earlier.payload) != treatment_of(input.payload))
+    return std::nullopt;
+  // An entered fact must not override what the correction states or shows.
+  if (!out.entries.facts.empty() &&
+      known_facts(earlier.payload, 0) != known_facts(input.payload, 0))
     return std::nullopt;
   const ComparedBill from(earlier);
   const ComparedBill to(input);

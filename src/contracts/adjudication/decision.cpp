@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/policy_year.h"
 #include "contracts/adjudication/rules.h"
 #include "core/assert.h"
@@ -80,8 +81,7 @@ bool concerns_benefit(const DecisionInput& input, const Decision& decision,
 /// Whether the policy's class has a liability for this kind of bill.
 bool covers_kind(const DecisionInput& input) {
   return std::ranges::any_of(input.product.liabilities, [&](const Liability& one) {
-    return one.limit > 0 &&
-           (one.reports.empty() || std::ranges::count(one.reports, input.payload.details.kind) > 0);
+    return one.limit > 0 && one.may_cover(input.payload.kind());
   });
 }
 
@@ -187,6 +187,9 @@ Decision decide_compared(const DecisionInput& input) {
       }
       return conclude(std::move(out), *outcome, std::move(reasons), findings);
     }
+  } else if (std::ranges::contains(findings.persons, ReasonCode::fact_unknown,
+                                   &DecisionReason::code)) {
+    return conclude(std::move(out), Outcome::needs_person, findings.persons, findings);
   }
   return pay_by_product(input, bill, std::move(out), findings);
 }
@@ -230,13 +233,15 @@ void find_doubts(const DecisionInput& input, const AssembledBill& bill, Findings
   if (input.engine < 4) return;
   check_terms(input, findings);
   check_policy_terms(input, bill, findings);
+  check_facts(input, bill, findings);
 }
 
 Product compared_product(const DecisionInput& input) {
   Product out = input.product.with_comparable_codes(input.engine);
   if (input.engine < 4) return out;
   out.provenance.clear();  // no rule reads it, and it is the largest part to copy
-  out = out.for_class(input.settlement.terms.premium_class).for_kind(input.payload.details.kind);
+  out = out.for_class(input.settlement.terms.premium_class).for_kind(input.payload.kind());
+  if (out.has_terms_by_bill()) out = out.for_bill(known_facts(input), input.payload.discharged_day);
   apply_diagnoses(input, out);
   return out;
 }
@@ -264,7 +269,7 @@ Decision decide(const DecisionInput& input) {
   Decision out = decide_compared(compared);
   if (out.outcome != Outcome::payable) return out;
   if (input.engine >= 5) {
-    pay_grant(compared, out);
+    pay_grant(compared, input.product, out);
   } else if (facts.standing) {
     replace_standing(input, out);
   }

@@ -18,6 +18,8 @@
 /// A decision names the version of the engine that made it; the same version recomputes it. Other
 /// institutions sign a decision without computing it, so their programs need not know the version.
 ///
+/// Engine 6 is engine 5 for products and bills of format 4: see conditions/conditions.h.
+///
 /// Engine 5 decides on chains of protocol version 4: see policy_year.h.
 ///
 /// Engine 4 decides on chains of protocol version 3. It differs from engine 3 in these points:
@@ -58,12 +60,18 @@ namespace baolian::contracts {
 
 /// The newest engine that takes a policy's sums from the chain. Later ones replay the year.
 inline constexpr std::uint16_t kEngineVersion = 4;
-inline constexpr std::uint16_t kEngineVersionMax = 5;
+inline constexpr std::uint16_t kReplayingEngine = 5;
+inline constexpr std::uint16_t kEngineVersionMax = 6;
 
-/// The engine for new decisions on a chain with these rules.
+/// The highest engine for new decisions on a chain with these rules.
 constexpr std::uint16_t engine_for(const Rules& rules) {
-  if (rules.replays_years) return 5;
+  if (rules.replays_years) return kEngineVersionMax;
   return rules.has_settlement ? 4 : 3;
+}
+
+/// The engine for a new decision. Auditors with an earlier program can recompute the lower one.
+inline std::uint16_t engine_for(const Product& product, const ClaimPayload& bill) {
+  return product.needs_format_4() || bill.context ? kEngineVersionMax : kReplayingEngine;
 }
 
 inline constexpr std::uint16_t kRuleSetVersion = 1;
@@ -105,6 +113,7 @@ enum class ReasonCode : std::uint16_t {
   prescriber_not_listed = 121,  ///< detail: number of the liability
   item_not_listed = 122,        ///< detail: index of the item
   risk_flag = 123,              ///< a rule of the insurer's risk control has stopped the bill
+  fact_unknown = 124,           ///< detail: the BillFact
   // reduces the payout
   outside_cover = 201,      ///< detail: number of items for cover basis item_date, else 0
   in_waiting_period = 202,  ///< detail: as for outside_cover
@@ -157,6 +166,7 @@ constexpr auto enum_names(ReasonCode) {
   name(ReasonCode::prescriber_not_listed, "prescriber_not_listed");
   name(ReasonCode::item_not_listed, "item_not_listed");
   name(ReasonCode::risk_flag, "risk_flag");
+  name(ReasonCode::fact_unknown, "fact_unknown");
   name(ReasonCode::pre_existing, "pre_existing");
   return out;
 }
@@ -433,7 +443,7 @@ struct DecisionInput {
 ///   a missing paper, an unusable supplement or a refused item, and for a liability without terms
 ///   for which the person entered no expense.
 /// - An amount above kExpenseMax cannot be computed, so the outcome is needs_person even with
-///   `accept`.
+///   `accept`. So it is while a fact is missing.
 ///
 /// A stay outside of the cover pays nothing: the reduction is provisional, and no accumulator
 /// changes. The same holds for a single item if the cover basis is item_date.
@@ -446,7 +456,8 @@ struct DecisionInput {
 Decision decide(const DecisionInput& input);
 
 /// Checks that a person's entries fit bill and product. Returns: Errc::bad_argument for an item or
-/// a liability that does not exist, for entries without `accept`, and for expenses above the bill.
+/// a liability that does not exist, for entries without `accept`, for expenses above the bill, and
+/// for `accept` without a fact that is missing.
 Result<void> check_ruling(const DecisionInput& input);
 
 /// The sums of the policy year without what this decision added to them.
@@ -471,7 +482,8 @@ struct ExpenseLine {
 std::vector<ExpenseLine> expense_lines(const Decision& decision);
 
 /// Applies deductibles, tiers and limits to expenses, without the bill: for a preview, or to see
-/// whether a decided claim would pay more now. The result has lines, payouts and sums.
+/// whether a decided claim would pay more now. The result has lines, payouts and sums. `product`:
+/// after Product::for_class() and ::for_bill(), or from product_of_decision().
 /// Returns: Errc::bad_argument for an invoice or liability that does not exist, or a huge amount.
 Result<Decision> pay_expenses(const Product& product, std::uint16_t engine,
                               const Accumulators& sums, const std::vector<InvoiceBalance>& invoices,

@@ -52,6 +52,8 @@ struct BillOrder {
   };
 };
 
+inline constexpr std::uint32_t kFamilyPoliciesMax = 64;
+
 struct GrantFacts {
   ClaimId claim{};
   DecisionCause cause{};
@@ -62,6 +64,9 @@ struct GrantFacts {
   bool has_other_cover = false;
   bool owes_letter = false;
   bool is_wrong_person = false;
+  /// The other policies that share a deductible of scope family, ascending. Not encoded here: see
+  /// node/runtime/base/decision_file.h.
+  std::vector<PolicyId> family{};
 
   FIELDS(GrantFacts){
       FIELD(claim, "that is decided"),

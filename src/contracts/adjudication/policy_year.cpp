@@ -33,12 +33,25 @@ PlaceInYear place_in_year(const YearBill* bill) {
   return {bill->order, first_day_of_policy(bill->decision), bill->claim};
 }
 
-Result<YearReplay> replay_bills(const Accumulators& opening, YearBills bills) {
+/// The sums also have the family's expenses before `end`; without it, all of them.
+Result<YearReplay> replay_bills(const PolicyYear& year, YearBills bills,
+                                const BillOrder* end = nullptr) {
   std::ranges::sort(bills, {}, place_in_year);
+  std::vector<FamilyExpense> family = year.family;
+  std::ranges::sort(family, std::greater(), &FamilyExpense::order);
   YearReplay out;
-  out.sums = opening;
+  out.sums = year.opening;
+  const auto add_family_before = [&](const BillOrder* place) {
+    for (; !family.empty() && (place == nullptr || family.back().order < *place);
+         family.pop_back()) {
+      const std::uint16_t id = group_accumulator(family.back().group);
+      out.sums.set(id, add_limited(std::min(out.sums.value(id), kExpenseMax),
+                                   std::min(family.back().amount, kExpenseMax)));
+    }
+  };
   for (const YearBill* const bill : bills) {
-    TRY(Decision step, pay_expenses(*bill->product, 5, out.sums, bill->invoices,
+    add_family_before(&bill->order);
+    TRY(Decision step, pay_expenses(*bill->product, kReplayingEngine, out.sums, bill->invoices,
                                     expense_lines(bill->decision), bill->stay_expenses));
     out.sums.total_paid = step.after.total_paid;
     for (const AccumulatorValue& one : step.after.values) out.sums.set(one.id, one.amount);
@@ -46,6 +59,7 @@ Result<YearReplay> replay_bills(const Accumulators& opening, YearBills bills) {
     out.paid = add_limited(out.paid, std::min(bill->decision.payable, kExpenseMax));
     out.steps.emplace(bill->claim, std::move(step));
   }
+  add_family_before(end);
   return out;
 }
 
@@ -57,10 +71,26 @@ BillOrder order_of(const ClaimPayload& bill, const EncounterId& stay) {
   return {bill.discharged_day, first.code, first.number, stay};
 }
 
+std::vector<FamilyExpense> family_expenses(const Product& product, const PolicyYear& year) {
+  std::vector<FamilyExpense> out;
+  for (const DeductibleGroup& group : product.groups) {
+    if (group.scope != DeductibleScope::family) continue;
+    out.push_back({{}, group.id, year.opening.value(group_accumulator(group.id))});
+    for (const YearBill& bill : year.bills) {
+      for (const ExpenseLine& one : expense_lines(bill.decision)) {
+        const Liability* const liability = bill.product->find_liability(one.liability);
+        if (liability != nullptr && liability->group == group.id)
+          out.push_back({bill.order, group.id, one.amount});
+      }
+    }
+  }
+  return out;
+}
+
 Result<YearReplay> replay(const PolicyYear& year) {
   YearBills bills;
   for (const YearBill& one : year.bills) bills.push_back(&one);
-  return replay_bills(year.opening, std::move(bills));
+  return replay_bills(year, std::move(bills));
 }
 
 Result<Accumulators> sums_before_bill(const PolicyYear& year, const ClaimId& claim,
@@ -68,7 +98,7 @@ Result<Accumulators> sums_before_bill(const PolicyYear& year, const ClaimId& cla
   const PlaceInYear own{order, from_day, claim};
   YearBills bills = other_bills(year, claim);
   std::erase_if(bills, [&](const YearBill* one) { return place_in_year(one) > own; });
-  TRY(YearReplay replayed, replay_bills(year.opening, std::move(bills)));
+  TRY(YearReplay replayed, replay_bills(year, std::move(bills), &order));
   return std::move(replayed.sums);
 }
 
@@ -99,8 +129,7 @@ std::int64_t balance_beside(const SettlementFacts& facts, const YearBill* decide
   YearBills bills = other_bills(year, facts.grant->claim);
   if (bills.empty()) return 0;
   if (decided != nullptr) bills.push_back(decided);
-  const auto replayed =
-      decided != nullptr ? replay_bills(year.opening, std::move(bills)) : replay(year);
+  const auto replayed = decided != nullptr ? replay_bills(year, std::move(bills)) : replay(year);
   // A bill that cannot be replayed gets no other grant, so the standing ones count.
   const YearReplay none;
   return balance_of_others(year, replayed ? *replayed : none, facts.grant->claim);

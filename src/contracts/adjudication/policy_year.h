@@ -15,16 +15,27 @@ namespace baolian::contracts {
 struct YearBill {
   ClaimId claim;
   BillOrder order;
-  std::shared_ptr<const Product> product;  ///< for the class of the claim's policy
+  std::shared_ptr<const Product> product;  ///< from product_of_decision()
   Decision decision;
   std::vector<InvoiceBalance> invoices;  ///< as that decision got them
   Accumulators stay_expenses{};
 };
 
+/// What another person of the family has added to a deductible group of scope family.
+struct FamilyExpense {
+  BillOrder order;
+  std::uint16_t group = 0;
+  std::uint64_t amount = 0;
+};
+
 struct PolicyYear {
   Accumulators opening{};         ///< opening balances, and payouts from before protocol version 3
   std::vector<YearBill> bills{};  ///< in any order
+  std::vector<FamilyExpense> family{};  ///< in any order
 };
+
+/// What a person's year adds to PolicyYear::family of the relatives. Its opening balances come first.
+std::vector<FamilyExpense> family_expenses(const Product& product, const PolicyYear& year);
 
 struct YearReplay {
   std::map<ClaimId, Decision> steps;  ///< results of pay_expenses()

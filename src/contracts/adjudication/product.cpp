@@ -4,6 +4,7 @@
 #include <set>
 
 #include "contracts/adjudication/comparable_code.h"
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/payout.h"
 #include "contracts/adjudication/terms.h"
 #include "core/normalized_text.h"
@@ -44,21 +45,13 @@ Result<void> check_group(const DeductibleGroup& group) {
 }
 
 Result<void> check_groups(const Product& product) {
-  std::size_t two_ratios = 0;
   std::uint16_t expected = 1;
   for (const auto& group : product.groups) {
     if (group.id != expected++) return bad("deductible groups are numbered 1, 2, 3 ...");
     TRY(check_group(group));
-    if (group.pre_existing_tiers.empty()) continue;
-    if (product.policies.pre_existing.empty()) {
+    if (!group.pre_existing_tiers.empty() && product.policies.pre_existing.empty()) {
       return bad(group_text(group) + " has pre_existing_tiers, but pre_existing names no disease");
     }
-    ++two_ratios;
-  }
-  // A decision can hold only so many sums of the policy year.
-  if (two_ratios > 0 && two_ratios + 2 * product.groups.size() + product.liabilities.size() >
-                            kSettledAccumulatorsMax) {
-    return bad("it has too many deductible groups and liabilities for two ratios");
   }
   return ok();
 }
@@ -96,7 +89,6 @@ Result<void> check_liability_terms(const Liability& liability, const std::string
 Result<void> check_liabilities(const Product& product) {
   std::uint16_t expected = 1;
   std::uint64_t limits = 0;
-  std::size_t accumulators = product.groups.size();
   for (const auto& liability : product.liabilities) {
     const std::string name = "liability " + std::to_string(liability.id);
     if (liability.id != expected++) return bad("liabilities are numbered 1, 2, 3 ...");
@@ -114,10 +106,6 @@ Result<void> check_liabilities(const Product& product) {
     }
     for (const auto& range : liability.not_covered) TRY(check_range(range));
     for (const auto& range : liability.covered) TRY(check_range(range));
-    if (decides) ++accumulators;
-  }
-  if (accumulators > kAccumulatorsMax) {
-    return bad("deductible groups and liabilities of the engine are more than 16 together");
   }
   // Terms may state a total limit that no payout reaches. Older programs refuse such a product, so
   // only one that they cannot read anyway may have it.
@@ -170,8 +158,9 @@ Result<void> check_policy_members(const Product& product) {
     if (!ids.insert(one.id).second) return bad("two classes have the id " + std::to_string(one.id));
     TRY(check_product_class(product, one));
   }
-  // Each one signs the registration, and an operation has at most four cosignatures.
-  if (terms.sharers.size() > 4) return bad("sharers: at most 4 insurers can share a product");
+  if (terms.sharers.size() > kProductSharersMax) {
+    return bad("sharers: at most 31 other insurers can share a product");
+  }
   std::set<std::string> sharers;
   std::uint64_t shared = 0;
   for (const ProductSharer& one : terms.sharers) {
@@ -208,8 +197,28 @@ bool are_ratios_order_free(const DeductibleGroup& group) {
   return true;
 }
 
-Result<Product> decode_version_3(BytesView bytes) {
-  TRY(Product3 read, decode<Product3>(bytes));
+/// Earlier engines commit to each sum of a policy year on the chain, which takes only so many.
+bool has_many_sums(const Product& product) {
+  const std::size_t groups = product.groups.size();
+  const auto of_engine =
+      std::ranges::count(product.liabilities, Decider::engine, &Liability::decider);
+  const auto two_ratios = static_cast<std::size_t>(std::ranges::count_if(
+      product.groups, [](const DeductibleGroup& one) { return !one.pre_existing_tiers.empty(); }));
+  return groups + static_cast<std::size_t>(of_engine) > kAccumulatorsMax ||
+         (two_ratios > 0 &&
+          two_ratios + 2 * groups + product.liabilities.size() > kSettledAccumulatorsMax);
+}
+
+Product3 version_3_of(const Product& product) {
+  Product3 out{{}, product, product.additions, product.settlement, {}, {}, product.policies};
+  out.run_off_days = product.run_off_days;
+  for (const Liability& one : product.liabilities)
+    out.liabilities.push_back({one.reports, one.terms});
+  for (const DeductibleGroup& one : product.groups) out.groups.push_back({one.pre_existing_tiers});
+  return out;
+}
+
+Result<Product> from_version_3(Product3 read) {
   Product& out = read.product;
   if (read.liabilities.size() != out.liabilities.size() ||
       read.groups.size() != out.groups.size()) {
@@ -229,6 +238,21 @@ Result<Product> decode_version_3(BytesView bytes) {
   return std::move(out);
 }
 
+Result<Product> from_format_4(Product4 read) {
+  TRY(Product out, from_version_3(std::move(read.product)));
+  if (read.liabilities.size() != out.liabilities.size() ||
+      read.groups.size() != out.groups.size()) {
+    return bad("its format 4 has another number of liabilities or groups");
+  }
+  for (std::size_t i = 0; i < out.groups.size(); ++i)
+    out.groups[i].cases = std::move(read.groups[i].cases);
+  for (std::size_t i = 0; i < out.liabilities.size(); ++i) {
+    out.liabilities[i].when = std::move(read.liabilities[i].when);
+  }
+  out.sublimits = std::move(read.sublimits);
+  return out;
+}
+
 }  // namespace
 
 bool CodeRange::contains(std::string_view code_system, std::string_view code) const {
@@ -236,13 +260,33 @@ bool CodeRange::contains(std::string_view code_system, std::string_view code) co
   return code >= first && code.substr(0, last.size()) <= last;
 }
 
-bool Liability::takes_codes(const std::vector<CodedValue>& codes) const {
-  const auto holds = [&](const CodeRange& range) {
+bool has_code_in(const std::vector<CodeRange>& ranges, const std::vector<CodedValue>& codes) {
+  return std::ranges::any_of(ranges, [&](const CodeRange& range) {
     return std::ranges::any_of(
         codes, [&](const CodedValue& one) { return range.contains(one.system, one.code); });
-  };
-  if (takes_nothing || std::ranges::any_of(not_covered, holds)) return false;
-  return covered.empty() || std::ranges::any_of(covered, holds);
+  });
+}
+
+void DeductibleGroup::set_deductible(std::uint64_t deductible) {
+  amount = tiers.front().above = deductible;
+  if (!pre_existing_tiers.empty()) pre_existing_tiers.front().above = deductible;
+}
+
+bool Liability::takes_codes(const std::vector<CodedValue>& codes) const {
+  if (takes_nothing || has_code_in(not_covered, codes)) return false;
+  return covered.empty() || has_code_in(covered, codes);
+}
+
+bool Liability::may_cover(BillKind kind) const {
+  return reports.empty() ? kind != BillKind::outpatient : std::ranges::contains(reports, kind);
+}
+
+bool Sublimit::limits(std::uint16_t liability) const {
+  return std::ranges::binary_search(liabilities, liability);
+}
+
+bool Sublimit::follows_from_payouts() const {
+  return per == SublimitPeriod::year && measure == SublimitMeasure::payout && when.empty();
 }
 
 const DeductibleGroup* Product::find_group(std::uint16_t id) const {
@@ -271,6 +315,7 @@ Product Product::with_comparable_codes(std::uint16_t engine) const {
     normalize(liability.covered);
     normalize(liability.not_covered);
   }
+  for (Sublimit& one : out.sublimits) normalize(one.items);
   return out;
 }
 
@@ -286,8 +331,7 @@ Product Product::for_class(std::uint8_t premium_class) const {
   for (DeductibleGroup& group : out.groups) {
     const auto other = std::ranges::find(found->deductibles, group.id, &ClassAmount::id);
     if (other == found->deductibles.end()) continue;
-    group.amount = group.tiers.front().above = other->amount;
-    if (!group.pre_existing_tiers.empty()) group.pre_existing_tiers.front().above = other->amount;
+    group.set_deductible(other->amount);
   }
   for (Liability& liability : out.liabilities) {
     const auto other = std::ranges::find(found->limits, liability.id, &ClassAmount::id);
@@ -313,12 +357,31 @@ bool Product::has_benefit() const {
                              [](const Liability& one) { return one.terms.benefit.has_value(); });
 }
 
-Product Product::for_kind(ReportKind kind) const {
+Product Product::for_kind(BillKind kind) const {
   Product out = *this;
-  for (Liability& one : out.liabilities) {
-    one.takes_nothing |= !one.reports.empty() && std::ranges::count(one.reports, kind) == 0;
-  }
+  for (Liability& one : out.liabilities) one.takes_nothing |= !one.may_cover(kind);
   return out;
+}
+
+bool Product::has_terms_by_bill() const {
+  return !sublimits.empty() ||
+         std::ranges::any_of(groups, [](const auto& one) { return !one.cases.empty(); }) ||
+         std::ranges::any_of(liabilities, [](const auto& one) { return !one.when.empty(); });
+}
+
+bool Product::has_family_deductible() const {
+  return std::ranges::contains(groups, DeductibleScope::family, &DeductibleGroup::scope);
+}
+
+bool Product::covers_visits() const {
+  return std::ranges::any_of(liabilities, [](const Liability& one) {
+    return one.limit > 0 && one.may_cover(BillKind::outpatient);
+  });
+}
+
+bool Product::needs_format_4() const {
+  return has_terms_by_bill() || has_family_deductible() || covers_visits() ||
+         policies.sharers.size() > kSharersMax || has_many_sums(*this);
 }
 
 bool Product::needs_version_3() const {
@@ -329,37 +392,45 @@ bool Product::needs_version_3() const {
   const auto has_two_ratios = [](const DeductibleGroup& one) {
     return !one.pre_existing_tiers.empty();
   };
-  return settlement != SettlementTerms{} || policies != PolicyTerms{} || run_off_days.has_value() ||
+  return needs_format_4() || settlement != SettlementTerms{} || policies != PolicyTerms{} ||
+         run_off_days.has_value() ||
          std::ranges::count(premium_sources, PremiumSource::policyholder) > 0 ||
          std::ranges::any_of(groups, has_two_ratios) || std::ranges::any_of(liabilities, is_new);
 }
 
 Bytes encode_product(const Product& product) {
-  if (product.needs_version_3()) {
-    Product3 out{{}, product, product.additions, product.settlement, {}, {}, product.policies};
-    out.run_off_days = product.run_off_days;
-    for (const Liability& one : product.liabilities)
-      out.liabilities.push_back({one.reports, one.terms});
-    for (const DeductibleGroup& one : product.groups)
-      out.groups.push_back({one.pre_existing_tiers});
+  if (product.needs_format_4()) {
+    Product4 out{{}, version_3_of(product), {}, {}, product.sublimits};
+    for (const Liability& one : product.liabilities) out.liabilities.push_back({one.when});
+    for (const DeductibleGroup& one : product.groups) out.groups.push_back({one.cases});
     return encode(out);
   }
+  if (product.needs_version_3()) return encode(version_3_of(product));
   if (product.additions == ProductAdditions{}) return encode(product);
   return encode(Product2{{}, product, product.additions});
 }
 
 Result<Product> decode_product(BytesView bytes) {
   const std::uint8_t version = bytes.empty() ? 0 : bytes.front();
-  if (version >= Version<3>::kValue) return decode_version_3(bytes);
+  if (version >= Version<5>::kValue) {
+    TRY(Product4 read, decode<Product4>(bytes));
+    return from_format_4(std::move(read));
+  }
   Product out;
-  if (version == Version<2>::kValue) {
+  if (version >= Version<3>::kValue) {
+    TRY(Product3 read, decode<Product3>(bytes));
+    TRY(out, from_version_3(std::move(read)));
+  } else if (version == Version<2>::kValue) {
     TRY(Product2 read, decode<Product2>(bytes));
     out = std::move(read.product);
     out.additions = read.additions;
   } else {
     TRY(out, decode<Product>(bytes));
   }
-  if (out.needs_version_3()) return bad("it has a value that needs version 3");
+  if (out.needs_format_4()) return bad("it has a value that needs format 4");
+  if (version < Version<3>::kValue && out.needs_version_3()) {
+    return bad("it has a value that needs version 3");
+  }
   return out;
 }
 
@@ -383,7 +454,11 @@ Result<void> check_product(const Product& product) {
   TRY(check_groups(product));
   TRY(check_liabilities(product));
   for (const auto& range : product.excluded_diagnoses) TRY(check_range(range));
-  return check_policy_members(product);
+  for (const Sublimit& one : product.sublimits) {
+    for (const auto& range : one.items) TRY(check_range(range));
+  }
+  TRY(check_policy_members(product));
+  return check_conditional_terms(product);
 }
 
 Result<void> check_list(const CodeList& list) {
@@ -422,7 +497,7 @@ bool is_order_free(const Product& product) {
   });
   // The payout of the first of several liabilities would depend on earlier bills, and the next one
   // gets only the remaining balance.
-  return yearly && product.liabilities.size() == 1 &&
+  return yearly && !product.has_terms_by_bill() && product.liabilities.size() == 1 &&
          product.liabilities.front().decider == Decider::engine &&
          product.liabilities.front().limit == product.total_limit;
 }

@@ -15,6 +15,7 @@
 #include "contracts/catalog/operations.h"
 #include "contracts/claims/decision_operations.h"
 #include "contracts/claims/operations.h"
+#include "contracts/claims/payload.h"
 #include "contracts/products/operations.h"
 #include "contracts/types.h"
 
@@ -43,9 +44,13 @@ constexpr auto enum_names(Decider) {
   return std::array<std::string_view, 3>{"", "engine", "person"};
 }
 
-enum class DeductibleScope : std::uint8_t { claim = 1, policy_year = 2 };
+enum class DeductibleScope : std::uint8_t {
+  claim = 1,
+  policy_year = 2,
+  family = 3,  ///< the policy years of a family; only in format 4 of a product
+};
 constexpr auto enum_names(DeductibleScope) {
-  return std::array<std::string_view, 3>{"", "claim", "policy_year"};
+  return std::array<std::string_view, 4>{"", "claim", "policy_year", "family"};
 }
 
 enum class ProvenanceKind : std::uint8_t { given = 1, assumed = 2, third_party = 3 };
@@ -88,6 +93,29 @@ struct CodedValue {
   friend auto operator<=>(const CodedValue&, const CodedValue&) = default;
 };
 
+/// Whether one of the codes lies in one of the ranges.
+bool has_code_in(const std::vector<CodeRange>& ranges, const std::vector<CodedValue>& codes);
+
+/// A `when`, ascending. It holds if each fact that it names has one of the values that it lists.
+using Condition = std::vector<FactValue>;
+inline constexpr std::uint32_t kConditionValuesMax = 64;
+
+/// Replaces the ratios of a deductible group for some bills.
+struct GroupCase {
+  Condition when;
+  std::vector<std::uint32_t> ratios;
+  std::vector<std::uint32_t> pre_existing_ratios{};
+  std::optional<std::uint64_t> deductible{};
+
+  friend auto operator<=>(const GroupCase&, const GroupCase&) = default;
+  FIELDS(GroupCase){
+      FIELD(when, set_of(kConditionValuesMax), "for which bills"),
+      FIELD(ratios, at_most(16), "one for each tier, parts per million"),
+      FIELD(pre_existing_ratios, at_most(16), "the same for pre-existing diseases"),
+      FIELD(deductible, "instead of that of the group or class"),
+  };
+};
+
 /// The share that is paid of expenses above this amount, up to the next tier. Expenses are those of
 /// the policy year, or of the claim if the group has that scope.
 struct Tier {
@@ -105,12 +133,17 @@ struct DeductibleGroup {
   DeductibleScope scope{DeductibleScope::policy_year};
   std::vector<Tier> tiers;
   std::vector<Tier> pre_existing_tiers{};  ///< empty: as `tiers`. Not encoded here: see Product3
+  std::vector<GroupCase> cases{};  ///< the first that holds applies. Not encoded here: see Product4
+  std::uint8_t applied_case = 0;   ///< from 1; set by Product::for_bill()
+
+  /// The first tiers move with it.
+  void set_deductible(std::uint64_t deductible);
 
   friend auto operator<=>(const DeductibleGroup&, const DeductibleGroup&) = default;
   FIELDS(DeductibleGroup){
       FIELD(id, "number of the group"),
       FIELD(amount, "deductible, minor units; 0 = none"),
-      FIELD(scope, "per claim or per policy year"),
+      FIELD(scope, "per claim, policy year or family"),
       FIELD(tiers, Limits{.max = 16, .min = 1, .ascending = true}, "what is paid of the expense"),
   };
 };
@@ -176,11 +209,12 @@ struct Liability {
   std::uint64_t limit = 0;             ///< per policy year, minor units
   std::vector<CodeRange> not_covered;  ///< item codes that it excludes
   std::vector<CodeRange> covered;      ///< the only item codes that it includes; empty = all
-  /// The kinds of bills that it covers, ascending. Empty: stays by the program, other kinds by a
-  /// person. Not encoded here: see Product3.
-  std::vector<ReportKind> reports{};
+  /// The kinds of bills that it covers, ascending. Empty: stays by the program, no ordinary
+  /// visits, other kinds by a person. Not encoded here: see Product3.
+  std::vector<BillKind> reports{};
   LiabilityTerms terms{};      ///< not encoded here
   bool takes_nothing = false;  ///< set by Product::for_kind()
+  Condition when{};            ///< empty: all bills. Not encoded here: see Product4
 
   FIELDS(Liability){
       FIELD(id, "number of the liability"),
@@ -196,6 +230,45 @@ struct Liability {
   /// Whether the liability includes an item with these codes, regardless of the item's catalogue
   /// class. One code in `not_covered` excludes the item.
   bool takes_codes(const std::vector<CodedValue>& codes) const;
+  /// Whether it covers such bills, or a person decides on that.
+  bool may_cover(BillKind kind) const;
+};
+
+enum class SublimitMeasure : std::uint8_t { payout = 1, bills = 2, expense = 3 };
+constexpr auto enum_names(SublimitMeasure) {
+  return std::to_array<std::string_view>({"", "payout", "bills", "expense"});
+}
+
+enum class SublimitPeriod : std::uint8_t { bill = 1, day = 2, month = 3, year = 4, bed_day = 5 };
+constexpr auto enum_names(SublimitPeriod) {
+  return std::to_array<std::string_view>({"", "bill", "day", "month", "year", "bed_day"});
+}
+
+inline constexpr std::uint32_t kSublimitsMax = 32;
+
+/// A limit for some liabilities together. Its number is its place in the product, from 1.
+struct Sublimit {
+  std::vector<std::uint16_t> liabilities;
+  SublimitPeriod per{SublimitPeriod::year};
+  SublimitMeasure measure{SublimitMeasure::payout};
+  std::uint64_t most = 0;
+  std::vector<CodeRange> items{};
+  Condition when{};
+  bool applies = false;      ///< set by Product::for_bill(), like `period`
+  std::uint32_t period = 0;  ///< the bill's civil day or month, if `per` is one of these
+
+  FIELDS(Sublimit){
+      FIELD(liabilities, set_of(32), "their numbers"),
+      FIELD(per, "for what the limit holds"),
+      FIELD(measure, "what it limits"),
+      FIELD(most, "minor units, or a number of bills"),
+      FIELD(items, at_most(256), "the only items whose expense it limits; none = all"),
+      FIELD(when, set_of(kConditionValuesMax), "for which bills; none = all"),
+  };
+
+  bool limits(std::uint16_t liability) const;
+  /// Whether the year's payouts of its liabilities tell how much of it is used.
+  bool follows_from_payouts() const;
 };
 
 /// The source of one value of the product.
@@ -277,6 +350,9 @@ struct ProductSharer {
   };
 };
 
+/// More than kSharersMax need format 4.
+inline constexpr std::uint32_t kProductSharersMax = 31;
+
 /// What version 3 says about policies.
 struct PolicyTerms {
   std::vector<ProductClass> classes{};
@@ -290,7 +366,7 @@ struct PolicyTerms {
       FIELD(pre_existing, at_most(256), "diseases that may be pre-existing"),
       FIELD(waiting_not_for, at_most(256), "principal diagnoses without a waiting period"),
       FIELD(renewal_gap_days, "the longest gap that begins no new waiting period"),
-      FIELD(sharers, at_most(kSharersMax), "insurers that share the product"),
+      FIELD(sharers, at_most(kProductSharersMax), "insurers that share the product"),
   };
 };
 
@@ -317,6 +393,7 @@ struct Product {
   PolicyTerms policies{};        ///< the same
   /// A stay that began under cover may end so many days after it. Needs protocol version 4.
   std::optional<std::uint16_t> run_off_days{};
+  std::vector<Sublimit> sublimits{};  ///< not encoded here: see Product4
 
   FIELDS(Product){
       FIELD(name, "for people"),
@@ -349,9 +426,18 @@ struct Product {
   /// A copy in which all code ranges have the form that this version of the engine compares.
   Product with_comparable_codes(std::uint16_t engine) const;
   /// A copy in which the liabilities that do not cover this kind of bill take no item.
-  Product for_kind(ReportKind kind) const;
-  /// Whether only version 3 can express it. It then needs protocol version 3 and engine 4.
+  Product for_kind(BillKind kind) const;
+  /// A copy with the liabilities, cases and sublimits that these facts select, for a bill with this
+  /// day of discharge. An open liability stays. Call it after for_class().
+  Product for_bill(const FactValues& facts, std::uint32_t day) const;
+  /// Whether for_bill() can change it.
+  bool has_terms_by_bill() const;
+  bool has_family_deductible() const;
+  bool covers_visits() const;
+  /// Whether versions 1 and 2 cannot express it. It then needs protocol version 3 and engine 4.
   bool needs_version_3() const;
+  /// Whether only Product4 can express it. It then needs engine 6.
+  bool needs_format_4() const;
 };
 
 /// Version 2 of a product: version 1 plus the additions.
@@ -364,11 +450,11 @@ struct Product2 {
 };
 
 struct Liability3 {
-  std::vector<ReportKind> reports;
+  std::vector<BillKind> reports;
   LiabilityTerms terms{};
 
   FIELDS(Liability3){
-      FIELD(reports, set_of(4), "kinds of bills; none = stays, and other kinds by a person"),
+      FIELD(reports, set_of(5), "kinds of bills; none = stays, and other kinds by a person"),
       FIELD(terms, "diagnoses, lists and benefit"),
   };
 };
@@ -401,14 +487,41 @@ struct Product3 {
   ADDED_FIELD(run_off_days, "a stay may end so many days after its cover; protocol version 4");
 };
 
+struct Liability4 {
+  Condition when;
+
+  FIELDS(Liability4){FIELD(when, set_of(kConditionValuesMax), "for which bills; none = all")};
+};
+
+struct DeductibleGroup4 {
+  std::vector<GroupCase> cases;
+
+  FIELDS(DeductibleGroup4){FIELD(cases, at_most(32), "the first that holds applies")};
+};
+
+/// Format 4 of a product. Its first byte is 5, because Product3 uses 3 and 4.
+struct Product4 {
+  Version<5> version;
+  Product3 product;
+  std::vector<Liability4> liabilities{};
+  std::vector<DeductibleGroup4> groups{};
+  std::vector<Sublimit> sublimits{};
+
+  FIELDS(Product4){
+      FIELD(product, "as in version 3"),
+      FIELD(liabilities, at_most(32), "more about each liability"),
+      FIELD(groups, at_most(16), "more about each group"),
+      FIELD(sublimits, at_most(kSublimitsMax), "limits besides those of the year"),
+  };
+};
+
 /// Encodes the public content in the lowest version that can express it.
 Bytes encode_product(const Product& product);
 /// Decodes all versions. Returns: errors of decode().
 Result<Product> decode_product(BytesView bytes);
 
 /// Checks the rules that the encoding does not enforce: numbers ascend from 1, groups exist, tiers
-/// start at the deductible or above and pay at most the whole expense, limits are consistent, and a
-/// policy has at most kAccumulatorsMax accumulators.
+/// start at the deductible or above and pay at most the whole expense, and limits are consistent.
 /// Returns: Errc::bad_argument, naming the value and the reason.
 Result<void> check_product(const Product& product);
 

@@ -29,6 +29,12 @@ struct BillItem {
   bool is_credit = false;         ///< a return or discount: its amount counts as negative
   bool is_refused = false;        ///< a person refused payment for it
   std::int64_t rounding = 0;      ///< added to its amount, so that the items give the total
+
+  /// With the rounding; negative for a credit. Requires: amounts_computable().
+  std::int64_t signed_amount() const {
+    const auto amount = static_cast<std::int64_t>(item->amount.value_or(0)) + rounding;
+    return is_credit ? -amount : amount;
+  }
 };
 
 /// The payload's items and the lines that supplements added.
@@ -79,7 +85,7 @@ struct Findings {
 void find_doubts(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
 
 /// The product with the codes that the engine compares, the values of the policy's class, and the
-/// liabilities and waiting period for the bill's kind and diagnoses.
+/// liabilities and waiting period for the bill's kind, facts and diagnoses.
 Product compared_product(const DecisionInput& input);
 
 /// Whether all amounts and sums are at most kExpenseMax. Otherwise nothing may be computed with
@@ -109,9 +115,20 @@ void apply_diagnoses(const DecisionInput& input, Product& product);
 /// Rules 13 to 15 (engine 4).
 void check_policy_terms(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
 
+/// The charges for which the liability with this index pays, or may pay if a person decides so.
+std::vector<std::size_t> charges_under(const DecisionInput& input, const AssembledBill& bill,
+                                       std::size_t index);
+
+/// The facts without which the terms for this bill are not known.
+std::set<BillFact> missing_facts(const DecisionInput& input, const AssembledBill& bill);
+/// Rule 17.
+void check_facts(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
+
 /// Whether the bill's expenses are for a pre-existing disease.
 bool is_for_pre_existing(const DecisionInput& input);
 
+/// The days for which a daily benefit would pay.
+std::uint64_t bed_days(const DecisionInput& input);
 /// What a liability with a benefit gives for the bill, before limits.
 std::uint64_t benefit_by_terms(const DecisionInput& input, const AssembledBill& bill,
                                const Liability& liability);
@@ -159,6 +176,31 @@ DateFinding check_dates(const DecisionInput& input, const AssembledBill& bill, F
 
 /// Whether the days alone show that nothing is granted, whatever a paper or an adjuster adds.
 bool has_no_covered_day(const DecisionInput& input, const AssembledBill& bill);
+
+/// Rule 18: for each item, the part that lies above a sublimit of expenses.
+std::vector<std::int64_t> excess_of_items(const DecisionInput& input, const AssembledBill& bill,
+                                          const DateFinding& dates, Findings& findings);
+
+/// Adds to `before` what `sums` has used of the sublimits that apply, in the bill's periods.
+void add_sublimit_sums(const Product& product, const Accumulators& sums, Accumulators& before);
+
+/// The most that sublimits leave for a line, and the number of the one that leaves least.
+struct SublimitRoom {
+  std::uint16_t sublimit = 0;
+  std::uint64_t left = UINT64_MAX;
+};
+
+/// Counts one bill against the sublimits of payouts and bills. `sums`: from add_sublimit_sums().
+class GrantSublimits {
+ public:
+  explicit GrantSublimits(const Product& product) : product_(product) {}
+  SublimitRoom room(std::uint16_t liability, const Accumulators& sums) const;
+  void count(std::uint16_t liability, std::uint64_t paid, Accumulators& sums);
+
+ private:
+  const Product& product_;
+  Accumulators of_bill_;  ///< this bill's payouts, by sublimit
+};
 
 /// The expense of one invoice under a liability that the engine decides.
 struct Expense {
@@ -217,7 +259,7 @@ Accumulators sums_before(const Product& product, std::uint16_t engine, const Acc
 void replace_standing(const DecisionInput& input, Decision& decision);
 
 /// Rule 16 (engine 5): turns the grant of a payable decision into the paid amount.
-void pay_grant(const DecisionInput& input, Decision& decision);
+void pay_grant(const DecisionInput& input, const Product& published, Decision& decision);
 /// A value of that rule.
 std::optional<std::uint64_t> traced_money(const Decision& decision, std::string_view name);
 

@@ -33,6 +33,8 @@ std::uint64_t benefit_days(const DecisionInput& input, const Benefit& benefit) {
 
 }  // namespace
 
+std::uint64_t bed_days(const DecisionInput& input) { return benefit_days(input, {}); }
+
 std::uint64_t benefit_by_terms(const DecisionInput& input, const AssembledBill& bill,
                                const Liability& liability) {
   const Benefit& benefit = *liability.terms.benefit;

@@ -4,6 +4,7 @@
 
 #include "contracts/adjudication/policy_year.h"
 #include "contracts/adjudication/rules.h"
+#include "contracts/adjudication/terms.h"
 
 namespace baolian::contracts {
 namespace {
@@ -95,11 +96,13 @@ std::uint64_t whole_expense(const Decision& decision) {
   return out;
 }
 
-/// Keeps the standing expenses if a review gives lower ones, or ones that are granted less.
+/// Keeps the standing expenses and facts if a review gives lower expenses, or is granted less.
+/// `input` has the product of the standing decision.
 bool uphold_expenses(const DecisionInput& input, Decision& decision) {
   Decision upheld = *input.settlement.standing;
   upheld.engine = input.engine;
   upheld.before = decision.before;
+  add_sublimit_sums(input.product, input.accumulators, upheld.before);
   if (!pay_lines_again(input, upheld)) return false;
   if (whole_expense(decision) >= whole_expense(upheld) && decision.granted() >= upheld.granted()) {
     return false;
@@ -182,7 +185,7 @@ bool Decision::cancels_repayment() const { return traced_money(*this, "cancelled
 
 Decision decide_money(const SettlementFacts& facts) {
   Decision out = *facts.standing;
-  out.engine = 5;
+  out.engine = std::max(out.engine, kReplayingEngine);
   out.outcome = Outcome::payable;
   // Engine 4 counted its kept part.
   out.after.total_paid = std::min(out.before.total_paid, kExpenseMax) + out.granted();
@@ -190,14 +193,21 @@ Decision decide_money(const SettlementFacts& facts) {
   return out;
 }
 
-void pay_grant(const DecisionInput& input, Decision& decision) {
+void pay_grant(const DecisionInput& input, const Product& published, Decision& decision) {
   const SettlementFacts& facts = input.settlement;
   const GrantFacts grant = facts.grant.value_or(GrantFacts{});
-  const bool is_upheld = grant.cause.kind == CauseKind::review && facts.standing &&
-                         !facts.is_corrected && !has_no_covered_day(input, assemble(input)) &&
-                         uphold_expenses(input, decision);
   // Owns nothing: the product outlives the replay.
-  const std::shared_ptr<const Product> product(std::shared_ptr<const Product>(), &input.product);
+  std::shared_ptr<const Product> product(std::shared_ptr<const Product>(), &input.product);
+  bool is_upheld = false;
+  if (grant.cause.kind == CauseKind::review && facts.standing && !facts.is_corrected &&
+      !has_no_covered_day(input, assemble(input))) {
+    const auto standing =
+        published.has_terms_by_bill()
+            ? std::make_shared<const Product>(product_of_decision(published, *facts.standing))
+            : product;
+    is_upheld = uphold_expenses(with_product(input, *standing), decision);
+    if (is_upheld) product = standing;
+  }
   const YearBill bill{grant.claim, grant.order,    product,
                       decision,    input.invoices, grant.stay_expenses};
   move_money(facts, grant.cause.kind, balance_beside(facts, &bill), is_upheld, decision);

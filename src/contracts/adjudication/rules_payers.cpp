@@ -54,6 +54,8 @@ std::vector<Amounts> group_items(const DecisionInput& input, const AssembledBill
     covered.push_back(items_covered_by(payer, input, bill));
   }
   std::vector<Amounts> out(input.payload.invoices.size());
+  Findings unused;
+  const std::vector<std::int64_t> excess = excess_of_items(input, bill, dates, unused);
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const BillItem& one = bill.items[i];
     ItemGroup group;
@@ -67,8 +69,10 @@ std::vector<Amounts> group_items(const DecisionInput& input, const AssembledBill
     group.is_outside = one.catalogue_class == CatalogueClass::c;
     for (const std::vector<bool>& of_payer : covered)
       group.covered_by.push_back(of_payer[i] && !(do_all_refuse && one.is_refused));
-    const auto amount = static_cast<std::int64_t>(one.item->amount.value_or(0)) + one.rounding;
-    out[one.item->invoice][group] += one.is_credit ? -amount : amount;
+    out[one.item->invoice][group] += one.signed_amount() - excess[i];
+    if (excess[i] == 0) continue;
+    group.liability = input.product.liabilities.size();
+    out[one.item->invoice][group] += excess[i];
   }
   return out;
 }

@@ -1,5 +1,5 @@
 /// Rules 3 and 4: applies deductible and tiers to the expense of the policy year, then cuts the
-/// payout to the limits and to each invoice's balance.
+/// payout to limits and sublimits, and to each invoice's balance.
 #include <algorithm>
 #include <map>
 
@@ -46,6 +46,7 @@ class Payout {
         invoices_(invoices),
         after_(before),
         of_claim_(stay_expenses),
+        sublimits_(product),
         payouts_(invoices.size(), 0) {}
 
   void into(Findings& findings, Decision& out) {
@@ -82,13 +83,20 @@ class Payout {
         (group != nullptr && !count(*group, counted, is_pre_existing, line, part))) {
       return false;
     }
-    line.paid = std::min({line.by_tiers, limit_left, total_left, invoice_left});
+    const std::uint64_t due = std::min({line.by_tiers, limit_left, total_left, invoice_left});
+    const SublimitRoom room = sublimits_.room(liability.id, after_);
+    line.paid = std::min(due, room.left);
+    sublimits_.count(liability.id, line.paid, after_);
     after_.set(paid_id, paid_before + line.paid);
     after_.total_paid += line.paid;
     payouts_[invoice] += line.paid;
     trace_line(line, invoice_left, limit_left, total_left);
+    auto& inputs = trace_.back().inputs;
+    if (line.paid < due) {
+      inputs.push_back({"sublimit", room.sublimit});
+      inputs.push_back({"cut", static_cast<std::int64_t>(due - line.paid)});
+    }
     if (part.after > 0) {
-      auto& inputs = trace_.back().inputs;
       inputs.push_back({"pre_existing_before", static_cast<std::int64_t>(part.before)});
       inputs.push_back({"pre_existing_after", static_cast<std::int64_t>(part.after)});
     }
@@ -146,7 +154,7 @@ class Payout {
   /// what earlier policies counted for the stay, and are not kept.
   bool count(const DeductibleGroup& group, std::uint64_t expense, bool is_pre_existing,
              DecisionLine& line, PreExistingPart& part) {
-    const bool is_yearly = group.scope == DeductibleScope::policy_year;
+    const bool is_yearly = group.scope != DeductibleScope::claim;
     Accumulators& sums = is_yearly ? after_ : of_claim_;
     line.expense_before = sums.value(group_accumulator(group.id));
     line.expense_after = line.expense_before + expense;
@@ -191,6 +199,7 @@ class Payout {
   const std::vector<InvoiceBalance>& invoices_;
   Accumulators after_;
   Accumulators of_claim_;
+  GrantSublimits sublimits_;
   std::vector<std::uint64_t> payouts_;
   std::vector<DecisionLine> lines_;
   std::vector<TraceStep> trace_;
@@ -231,6 +240,7 @@ bool compute_payout(const DecisionInput& input, const AssembledBill& bill, const
                     Findings& findings, Decision& out) {
   Payout payout = payout_from(input, out.before);
   const auto expense_of = expenses(input, bill, dates);
+  excess_of_items(input, bill, dates, findings);  // for the trace
   const std::vector<LeftByDays> covered = covered_amounts(input, bill, dates);
   std::map<std::uint16_t, std::uint64_t> taken;  // of the entered expenses, by earlier invoices
   const bool has_lower_ratio = is_for_pre_existing(input);
@@ -293,7 +303,7 @@ Accumulators sums_before(const Product& product, std::uint16_t engine, const Acc
   Accumulators out;
   out.total_paid = sums.total_paid;
   for (const DeductibleGroup& group : product.groups) {
-    if (group.scope != DeductibleScope::policy_year) continue;
+    if (group.scope == DeductibleScope::claim) continue;
     const std::uint64_t expense = sums.value(group_accumulator(group.id));
     out.set(group_accumulator(group.id), expense);
     if (engine < 4) continue;
@@ -308,6 +318,7 @@ Accumulators sums_before(const Product& product, std::uint16_t engine, const Acc
   for (const std::uint16_t liability : liabilities) {
     out.set(liability_accumulator(liability), sums.value(liability_accumulator(liability)));
   }
+  add_sublimit_sums(product, sums, out);
   return out;
 }
 

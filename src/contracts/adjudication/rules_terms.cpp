@@ -69,23 +69,6 @@ bool lists_institution(const DecisionInput& input, const CatalogId& list, bool i
       [&](const CodeRange& one) { return names.contains(normalized(one.first)); });
 }
 
-/// The charges for which the liability pays, or may pay if a person decides so.
-std::vector<std::size_t> charges_under(const DecisionInput& input, const AssembledBill& bill,
-                                       std::size_t index) {
-  const Liability& liability = input.product.liabilities[index];
-  const bool is_owner = liability.decider == Decider::engine && !liability.terms.benefit;
-  std::vector<std::size_t> out;
-  for (std::size_t i = 0; i < bill.items.size(); ++i) {
-    const BillItem& one = bill.items[i];
-    if (one.is_credit || !may_take(liability, one)) continue;
-    const bool is_open = one.catalogue_class == CatalogueClass::unknown;
-    if (!is_owner || (one.item->amount > 0U && (is_open || liability_of(input, one) == index))) {
-      out.push_back(i);
-    }
-  }
-  return out;
-}
-
 void check_listed_items(const std::vector<CodeRange>& entries, const AssembledBill& bill,
                         const std::vector<std::size_t>& charges, Findings& findings) {
   CodeKeys keys;
@@ -143,6 +126,22 @@ bool depends_on_history(const DecisionInput& input, const AssembledBill& bill) {
 
 }  // namespace
 
+std::vector<std::size_t> charges_under(const DecisionInput& input, const AssembledBill& bill,
+                                       std::size_t index) {
+  const Liability& liability = input.product.liabilities[index];
+  const bool is_owner = liability.decider == Decider::engine && !liability.terms.benefit;
+  std::vector<std::size_t> out;
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    const BillItem& one = bill.items[i];
+    if (one.is_credit || !may_take(liability, one)) continue;
+    const bool is_open = one.catalogue_class == CatalogueClass::unknown;
+    if (!is_owner || (one.item->amount > 0U && (is_open || liability_of(input, one) == index))) {
+      out.push_back(i);
+    }
+  }
+  return out;
+}
+
 void apply_diagnoses(const DecisionInput& input, Product& product) {
   for (Liability& one : product.liabilities) {
     if (needs_diagnosis(one) && !has_diagnosis_of(one, input)) one.takes_nothing = true;
@@ -198,11 +197,6 @@ std::optional<std::uint8_t> class_of(const Decision& decision) {
     if (id) return static_cast<std::uint8_t>(*id);
   }
   return std::nullopt;
-}
-
-Product product_of_decision(const Product& product, const Decision& decision) {
-  const auto id = class_of(decision);
-  return id ? product.for_class(*id) : product;
 }
 
 std::vector<PreExistingPart> pre_existing_parts(const Decision& decision) {

@@ -70,6 +70,18 @@ bool may_be_carried(const DecisionInput& input) {
          facts.grant->cause.kind != CauseKind::review;
 }
 
+Result<void> check_entered_facts(const DecisionInput& published) {
+  TRY(check_stated_facts(published.ruling->entries.facts));
+  if (published.ruling->verdict != ReviewDecision::accept) return ok();
+  const Product product = compared_product(published);
+  const DecisionInput input = with_product(published, product);
+  const std::set<BillFact> missing = missing_facts(input, assemble(input));
+  if (missing.empty()) return ok();
+  return fail(Errc::bad_argument,
+              "the terms depend on a fact that the bill does not state. Enter " +
+                  std::string(enum_name(*missing.begin())));
+}
+
 Result<void> check_expenses(const DecisionInput& input) {
   const std::uint64_t billed = billed_total(input.payload);
   std::uint64_t entered = 0;
@@ -116,7 +128,7 @@ Result<void> check_ruling(const DecisionInput& input) {
   const RulingEntries& entries = input.ruling->entries;
   if (input.ruling->verdict != ReviewDecision::accept && entries != RulingEntries{}) {
     return fail(Errc::bad_argument,
-                "classes, expenses and refused items go with the verdict accept only");
+                "facts, classes, expenses and refused items go with the verdict accept only");
   }
   const AssembledBill bill = assemble(input);
   const std::size_t count = bill.items.size();
@@ -129,6 +141,7 @@ Result<void> check_ruling(const DecisionInput& input) {
   }
   for (const RefusedItem& refused : entries.refused_items) TRY(check_item(count, refused.item));
   TRY(check_refused_returns(bill, entries));
+  TRY(check_entered_facts(input));
   return check_expenses(input);
 }
 

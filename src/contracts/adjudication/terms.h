@@ -34,7 +34,7 @@ bool needs_history(const DecisionInput& input);
 std::uint64_t highest_benefit(const Product& product, const ClaimPayload& payload,
                               const TermFacts& terms, const CodeMap* map = nullptr);
 
-/// The product with the values of the class for which the decision's lines were computed.
+/// The product with the class, cases and sublimits for which the decision's lines were computed.
 Product product_of_decision(const Product& product, const Decision& decision);
 
 }  // namespace baolian::contracts

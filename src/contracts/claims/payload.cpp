@@ -31,8 +31,10 @@ Bytes encode_bill(const ClaimPayload& payload) {
   std::vector<std::optional<std::uint64_t>> other_funds;
   for (const Invoice& invoice : payload.invoices) other_funds.push_back(invoice.other_funds);
   const auto is_stated = [](const auto& amount) { return amount.has_value(); };
-  if (payload.details != BillDetails{} || std::ranges::any_of(other_funds, is_stated)) {
-    return encode(ClaimPayload3{{}, payload, payload.additions, payload.details, other_funds});
+  if (payload.context || payload.details != BillDetails{} ||
+      std::ranges::any_of(other_funds, is_stated)) {
+    return encode(ClaimPayload3{
+        {}, payload, payload.additions, payload.details, other_funds, payload.context});
   }
   if (payload.additions == BillAdditions{}) return encode(payload);
   return encode(ClaimPayload2{{}, payload, payload.additions});
@@ -44,7 +46,7 @@ Result<ClaimPayload> decode_bill(BytesView bytes) {
     TRY(ClaimPayload2 read, decode<ClaimPayload2>(bytes));
     return with_additions(std::move(read.bill), std::move(read.additions));
   }
-  if (version != Version<3>::kValue) return decode<ClaimPayload>(bytes);
+  if (version < Version<3>::kValue) return decode<ClaimPayload>(bytes);
   TRY(ClaimPayload3 read, decode<ClaimPayload3>(bytes));
   if (read.other_funds.size() != read.bill.invoices.size()) {
     return fail(Errc::bad_argument, "the bill states other funds for another number of invoices");
@@ -52,7 +54,14 @@ Result<ClaimPayload> decode_bill(BytesView bytes) {
   for (std::size_t i = 0; i < read.other_funds.size(); ++i) {
     read.bill.invoices[i].other_funds = read.other_funds[i];
   }
+  if (read.context) {
+    TRY(check_stated_facts(read.context->facts));
+    if (read.context->is_ordinary_visit && read.details.kind != ReportKind::special_outpatient) {
+      return fail(Errc::bad_argument, "the bill is an ordinary visit, and has another kind too");
+    }
+  }
   read.bill.details = std::move(read.details);
+  read.bill.context = std::move(read.context);
   return with_additions(std::move(read.bill), std::move(read.additions));
 }
 

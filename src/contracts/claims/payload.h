@@ -15,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "contracts/claims/bill_facts.h"
 #include "contracts/claims/operations.h"
 #include "contracts/types.h"
 #include "core/codec.h"
@@ -289,6 +290,33 @@ struct BillDetails {
   };
 };
 
+/// Data that only version 4 of the payload contains. A bill that has it, even empty, has that
+/// version.
+struct BillContext {
+  FactValues facts{};
+  bool is_ordinary_visit = false;
+  bool is_handed_in = false;
+
+  FIELDS(BillContext){
+      FIELD(facts, set_of(kStatedFacts.size()), "as stated"),
+      FIELD(is_ordinary_visit, "outpatient or emergency; its kind is special_outpatient"),
+      FIELD(is_handed_in, "the reporter checked the invoice of a hospital outside the network"),
+  };
+};
+
+/// The kinds of the chain, and ordinary visits, which the chain does not tell from special ones.
+enum class BillKind : std::uint8_t {
+  inpatient_discharge = 1,
+  special_outpatient = 2,
+  pharmacy_sale = 3,
+  therapy_course = 4,
+  outpatient = 5,
+};
+constexpr auto enum_names(BillKind) {
+  return std::to_array<std::string_view>({"", "inpatient_discharge", "special_outpatient",
+                                          "pharmacy_sale", "therapy_course", "outpatient"});
+}
+
 struct ClaimPayload {
   Version<1> version;
   PersonId person;
@@ -303,9 +331,16 @@ struct ClaimPayload {
   std::vector<Item> items;
   std::vector<RecordRef> records;  ///< the record list; set by the reporting node
   std::vector<Problem> problems;
-  ReportOpenings openings;  ///< set by the reporting node
-  BillAdditions additions;  ///< not encoded in version 1: see encode_bill()
-  BillDetails details{};    ///< not encoded in versions 1 and 2
+  ReportOpenings openings;               ///< set by the reporting node
+  BillAdditions additions;               ///< not encoded in version 1: see encode_bill()
+  BillDetails details{};                 ///< not encoded in versions 1 and 2
+  std::optional<BillContext> context{};  ///< not encoded in versions 1 to 3
+
+  BillKind kind() const {
+    const bool is_visit = context && context->is_ordinary_visit;
+    return is_visit ? BillKind::outpatient : static_cast<BillKind>(details.kind);
+  }
+  bool is_handed_in() const { return context && context->is_handed_in; }
 
   FIELDS(ClaimPayload){
       FIELD(person, "whose stay it was"),
@@ -334,13 +369,14 @@ struct ClaimPayload2 {
   FIELDS(ClaimPayload2){FIELD(bill, "as in version 1"), FIELD(additions, "what it cannot express")};
 };
 
-/// Version 3 of the payload.
+/// Versions 3 and 4 of the payload.
 struct ClaimPayload3 {
   Version<3> version;
   ClaimPayload bill;
   BillAdditions additions;
   BillDetails details;
   std::vector<std::optional<std::uint64_t>> other_funds;
+  std::optional<BillContext> context{};
 
   FIELDS(ClaimPayload3){
       FIELD(bill, "as in version 1"),
@@ -348,6 +384,7 @@ struct ClaimPayload3 {
       FIELD(details, "what these cannot express"),
       FIELD(other_funds, at_most(kInvoicesMax), "paid by further funds, for each invoice"),
   };
+  ADDED_FIELD(context, "facts, and what the kind does not say");
 };
 
 /// What a bureau confirms of a bill.

@@ -61,14 +61,14 @@ Result<DeductibleGroup> read_group(fhir::StrictObject& object, unsigned minor_di
   return out;
 }
 
-Result<std::vector<contracts::ReportKind>> read_reports(fhir::StrictObject& object) {
+Result<std::vector<contracts::BillKind>> read_reports(fhir::StrictObject& object) {
   TRY(const std::vector<std::string> names, object.texts("reports"));
-  std::set<contracts::ReportKind> kinds;
+  std::set<contracts::BillKind> kinds;
   for (const std::string& name : names) {
-    if (const auto kind = enum_from_name<contracts::ReportKind>(name)) kinds.insert(*kind);
+    if (const auto kind = enum_from_name<contracts::BillKind>(name)) kinds.insert(*kind);
   }
   if (!kinds.empty() && kinds.size() == names.size()) {
-    return std::vector<contracts::ReportKind>(kinds.begin(), kinds.end());
+    return std::vector<contracts::BillKind>(kinds.begin(), kinds.end());
   }
   return fail(Errc::bad_argument,
               object.place("reports") +

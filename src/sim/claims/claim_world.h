@@ -51,8 +51,8 @@ struct ClaimWorld {
   /// What the engine needs for a bill of this insurer, except for the balances of the invoices.
   contracts::DecisionInput decision_input(std::size_t insurer, const contracts::Accumulators& kept,
                                           const contracts::ClaimPayload& bill) const {
-    return {insurers[insurer].product,   cover(), kept, bill, {}, {}, nullptr, {},
-            contracts::kEngineVersionMax};
+    return {insurers[insurer].product,  cover(), kept, bill, {}, {}, nullptr, {},
+            contracts::kReplayingEngine};
   }
   contracts::PolicyFacts cover() const { return {today - 30, today + 334}; }
 };

@@ -212,10 +212,10 @@ TEST_CASE("engine 4: a late payer counts its whole expense and pays what is left
 TEST_CASE("engine 4: each kind of bill goes to the liabilities that name it", "[engine4]") {
   Product product = full_indemnity();
   product.liabilities.push_back(product.liabilities[0]);
-  product.liabilities[0].reports = {ReportKind::inpatient_discharge};
+  product.liabilities[0].reports = {BillKind::inpatient_discharge};
   product.liabilities[1].id = 2;
   product.liabilities[1].limit = 300 * kYuan;
-  product.liabilities[1].reports = {ReportKind::pharmacy_sale};
+  product.liabilities[1].reports = {BillKind::pharmacy_sale};
   Case one = in_engine_4(product, of_yuan(1'000));
   CHECK(one.decide().payable == 1'000 * kYuan);
   one.payload.details.kind = ReportKind::pharmacy_sale;

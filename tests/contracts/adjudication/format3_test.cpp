@@ -8,7 +8,7 @@ TEST_CASE("format 3: each new member of a product needs it", "[engine4][formats]
   const Product old = full_indemnity();
   CHECK(encode_product(old) == encode(old));
   std::vector<Product> all(4, old);
-  all[0].liabilities[0].reports = {ReportKind::special_outpatient};
+  all[0].liabilities[0].reports = {BillKind::special_outpatient};
   all[1].liabilities[0].base = ExpenseBase::inside_catalogue;
   all[2].settlement.items_tolerance = 1;
   all[3].settlement.public_settlement = PublicSettlementRule::confirmed;

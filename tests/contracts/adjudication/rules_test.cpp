@@ -540,9 +540,9 @@ TEST_CASE("rule: engine 4 pays a kind of bill only if the product names it", "[a
   one.payload.details.kind = ReportKind::special_outpatient;
   check_waits(one, Outcome::needs_person, {{ReasonCode::kind_by_person, 0}});
   CHECK(decided(ruled(one, ReviewDecision::accept)).payable == 1'000 * kYuan);
-  one.product.liabilities[0].reports = {ReportKind::inpatient_discharge};
+  one.product.liabilities[0].reports = {BillKind::inpatient_discharge};
   check_withheld(one, {{ReasonCode::kind_not_covered, 0}});
-  one.product.liabilities[0].reports.push_back(ReportKind::special_outpatient);
+  one.product.liabilities[0].reports.push_back(BillKind::special_outpatient);
   CHECK(decided(one).payable == 1'000 * kYuan);
 }
 

@@ -452,7 +452,7 @@ TEST_CASE("terms: a diagnosis counts by its code in the map", "[engine4][terms]"
 TEST_CASE("terms: a person decides on what a list does not contain", "[engine4][terms]") {
   Product product = full_indemnity();
   Liability& drugs = product.liabilities[0];
-  drugs.reports = {ReportKind::pharmacy_sale};
+  drugs.reports = {BillKind::pharmacy_sale};
   drugs.covered = {{"", "X", "X"}};
   drugs.terms.reporters = list_id(2);
   drugs.terms.prescribers = list_id(3);

@@ -163,7 +163,7 @@ contracts::DecisionInput CaseFile::input(std::vector<contracts::InvoiceBalance> 
                                          contracts::Accumulators accumulators,
                                          std::optional<contracts::Ruling> ruling,
                                          std::optional<std::uint16_t> of_engine) const {
-  const std::uint16_t used = of_engine.value_or(contracts::kEngineVersionMax);
+  const std::uint16_t used = of_engine.value_or(contracts::engine_for(product, payload));
   contracts::SettlementFacts facts = settlement;
   if (ruling && ruling->is_pre_existing) facts.terms.is_pre_existing = ruling->is_pre_existing;
   return {product,

@@ -52,7 +52,7 @@ struct ListProducts {
 };
 
 RECORD(CoveredKinds,
-    (std::vector<contracts::ReportKind>, reports, "none = stays, and other kinds manually"));
+    (std::vector<contracts::BillKind>, reports, "none = stays, and other kinds manually"));
 
 RECORD(ProductValues,
     (contracts::BothLanguages, name, "for people"),

@@ -103,8 +103,8 @@ Result<void> change_store(const std::string& data, const std::vector<RowStore::C
 Result<void> erase_credentials(const std::string& data) {
   std::vector<RowStore::Change> changes;
   TRY(auto store, RowStore::open(data + kLocal, RowStore::Access::read));
-  for (const std::uint8_t table : {kCodes.number, kTokens.number}) {
-    TRY(const auto rows, store->scan({Bytes{table}, {}, {}}, LocalStore::kAllRows));
+  for (const TableNumber table : {kCodes.number, kTokens.number}) {
+    TRY(const auto rows, store->scan({table_prefix(table), {}, {}}, LocalStore::kAllRows));
     for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
   }
   store.reset();
@@ -322,8 +322,8 @@ std::vector<std::string> default_folders(bool with_work) {
 bool is_in_store(const std::string& folder) { return tables_of_old_folders().contains(folder); }
 
 /// The numbers of the tables whose rows come back. `named`: the folders of --folder.
-std::vector<std::uint8_t> tables_to_restore(const std::vector<std::string>& named, bool with_work) {
-  std::vector<std::uint8_t> out;
+std::vector<TableNumber> tables_to_restore(const std::vector<std::string>& named, bool with_work) {
+  std::vector<TableNumber> out;
   for (const TableInfo& table : all_tables()) {
     const bool is_permanent = table.table_class == TableClass::permanent;
     if (!is_permanent && table.table_class != TableClass::work) continue;
@@ -346,7 +346,7 @@ Result<std::vector<RowStore::Change>> losses_after(const Table<TimeMs, Mark>& ma
   std::vector<RowStore::Change> out;
   if (!RowStore::exists(data + kLocal)) return out;
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::read));
-  const Bytes table = {marks.number};
+  const Bytes table = table_prefix(marks.number);
   TRY(const auto losses, store->scan({table, {}, {}}, kRowsOfPage));
   std::unique_ptr<RowStore> old;  // a backup of format 1 has none
   if (!losses.empty() && RowStore::exists(backup + "/data/local")) {
@@ -381,7 +381,7 @@ Result<Recovery> find_recovery(const std::string& backup, const BackupInfo& info
   if (lacked.first < copied && copied < lacked.second) out.lacks_until = lacked.second;
   for (const RowStore::Change& change : out.losses) {
     if (change.value) continue;
-    BytesView key = BytesView(change.key).subspan(1);
+    BytesView key = without_table(change.key);
     out.lacks_until = std::max(out.lacks_until.value_or(TimeMs{}), take_key<TimeMs>(key));
   }
   return out;
@@ -389,7 +389,7 @@ Result<Recovery> find_recovery(const std::string& backup, const BackupInfo& info
 
 /// Adds rows that the node's store lacks. They need no decryption: the node has their key.
 Result<void> restore_rows(const std::string& backup, RowStore::Access access,
-                          const std::string& data, const std::vector<std::uint8_t>& tables,
+                          const std::string& data, const std::vector<TableNumber>& tables,
                           RestoreSummary& summary) {
   TRY(const auto old, RowStore::open(backup + "/data/local", access));
   const AsOwner owner(store_file(data));
@@ -401,8 +401,8 @@ Result<void> restore_rows(const std::string& backup, RowStore::Access access,
   reopened.reserve(finished.size());
   for (const ledger::KeyValue& row : finished) reopened.push_back({row.key, std::nullopt});
   store->commit(reopened);
-  for (const std::uint8_t table : tables) {
-    TRY(for_each_page(*old, Bytes{table}, [&](const auto& rows) -> Result<void> {
+  for (const TableNumber table : tables) {
+    TRY(for_each_page(*old, table_prefix(table), [&](const auto& rows) -> Result<void> {
       std::vector<RowStore::Change> missing;
       for (const ledger::KeyValue& row : rows) {
         TRY(const std::optional<Bytes> present, store->read(row.key));

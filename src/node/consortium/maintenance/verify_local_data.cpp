@@ -115,9 +115,9 @@ void check_sealed(const std::string& data, const SealedBook& book, const vault::
 
 std::string table_name(const Bytes& row_key) {
   for (const TableInfo& table : all_tables()) {
-    if (table.number == row_key.front()) return std::string(table.name);
+    if (table.number == table_of(row_key)) return std::string(table.name);
   }
-  return "table " + std::to_string(row_key.front());
+  return "table " + std::to_string(table_of(row_key));
 }
 
 /// Reads each row of the local store, so that RocksDB checks all blocks in use.
@@ -137,11 +137,11 @@ void check_local(const std::string& data, ledger::RowStore::Access access,
       if (key == nullptr) continue;
       const auto plain = decrypt_row(*key, row.key, row.value);
       if (!plain) {
-        found(report, "local/ " + table_name(row.key) + " " + to_hex(BytesView(row.key).subspan(1)),
+        found(report, "local/ " + table_name(row.key) + " " + to_hex(without_table(row.key)),
               kNotDecrypted);
-      } else if (row.key.front() == kDecisions.number) {
+      } else if (table_of(row.key) == kDecisions.number) {
         note_decision(plain->view(), opened);
-      } else if (row.key.front() == kForms.number) {
+      } else if (table_of(row.key) == kForms.number) {
         note_forms(plain->view(), opened);
       }
     }

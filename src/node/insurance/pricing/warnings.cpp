@@ -67,7 +67,7 @@ bool follows_from_sum(const contracts::Product& product, const contracts::Liabil
          terms.diagnoses.empty() && terms.diagnosis_list == CatalogId{} &&
          terms.items == CatalogId{} && !terms.benefit &&
          (one.reports.empty() ||
-          std::ranges::count(one.reports, contracts::ReportKind::inpatient_discharge) > 0);
+          std::ranges::count(one.reports, contracts::BillKind::inpatient_discharge) > 0);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "contracts/claims/bill_facts.h"
 #include "core/ids.h"
 #include "core/result.h"
 
@@ -65,6 +66,8 @@ struct Config {
   std::string lab_folder;
   std::uint32_t lab_budget_hundredths = 1'000;
   bool region_office = false;
+  std::string invoice_office;
+  contracts::FactValues bill_facts;
   bool trust_bill_times = false;
   std::vector<std::string> provider_codes;
   MemberId phone_portal_member;

@@ -166,6 +166,26 @@ struct DecisionFile3 {
   ADDED_FIELD(grant, "since protocol version 4");
 };
 
+/// The inputs that only engine 6 has. A hospital's copy has none.
+struct ConditionFile {
+  contracts::FactValues facts;
+  std::vector<PolicyId> family;
+
+  FIELDS(ConditionFile){
+      FIELD(facts, set_of(contracts::kStatedFacts.size()), "that an adjuster entered"),
+      FIELD(family, set_of(contracts::kFamilyPoliciesMax),
+            "other policies with the same deductible"),
+  };
+};
+
+struct DecisionFile5 {
+  Version<5> version;
+  DecisionFile3 file;
+  ConditionFile conditions;
+
+  FIELDS(DecisionFile5){FIELD(file, "as in version 4"), FIELD(conditions, "not empty")};
+};
+
 /// Content of the escrow before sealing, in the lowest version that can express it.
 Bytes encode_decision_file(const DecisionFile& file);
 /// Reads all versions. Returns: the errors of decode().
@@ -212,6 +232,14 @@ struct KeptDecision3 {
       FIELD(settlement, "since protocol version 3"),
   };
   ADDED_FIELD(grant, "since protocol version 4");
+};
+
+struct KeptDecision5 {
+  Version<5> version;
+  KeptDecision3 kept;
+  ConditionFile conditions;
+
+  FIELDS(KeptDecision5){FIELD(kept, "as in version 4"), FIELD(conditions, "not empty")};
 };
 
 /// H("escrow" || sealed bytes): ClaimsDecide::escrow.

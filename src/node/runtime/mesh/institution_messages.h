@@ -38,6 +38,11 @@ enum WrappedMessageKind : std::uint8_t {
   kDeathsChangedReply = 0x53,
   kDeathReports = 0x54,
   kDeathReportsTaken = 0x55,
+  kKnownFormats = 0x56,
+  kInvoiceSubmission = 0x58,
+  kInvoiceTaken = 0x59,
+  kInvoicesQuestion = 0x5A,
+  kInvoicesAnswer = 0x5B,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }

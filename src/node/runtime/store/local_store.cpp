@@ -108,7 +108,7 @@ void LocalStore::commit_later(Changes changes) const {
   rows_->commit_later(encrypted(std::move(changes)));
 }
 
-Error LocalStore::unreadable(std::uint8_t table, const Error& why) const {
+Error LocalStore::unreadable(TableNumber table, const Error& why) const {
   return rows_->report_damage("a row of table " + std::to_string(table) + " cannot be read (" +
                               why.context + ")");
 }
@@ -117,7 +117,7 @@ Result<std::optional<crypto::Secret>> LocalStore::read(const Bytes& row_key) con
   TRY(const std::optional<Bytes> value, rows_->read(row_key));
   if (!value) return std::optional<crypto::Secret>();
   Result<crypto::Secret> plain = decrypt_row(key_, row_key, *value);
-  if (!plain) return unreadable(row_key.front(), plain.error());
+  if (!plain) return unreadable(table_of(row_key), plain.error());
   return std::optional(*std::move(plain));
 }
 
@@ -129,7 +129,7 @@ Result<std::vector<LocalStore::Opened>> LocalStore::read_range(const Bytes& pref
   out.reserve(rows.size());
   for (const ledger::KeyValue& row : rows) {
     Result<crypto::Secret> plain = decrypt_row(key_, row.key, row.value);
-    if (!plain) return unreadable(row.key.front(), plain.error());
+    if (!plain) return unreadable(table_of(row.key), plain.error());
     out.push_back({row.key, *std::move(plain)});
   }
   return out;

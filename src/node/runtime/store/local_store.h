@@ -48,14 +48,29 @@ enum class TableClass : std::uint8_t {
   transient,  ///< never: the rows hold only for this store, and a copy would do harm
 };
 
+/// The number of a table: 0 to 254, or 256 to 511. It never changes.
+using TableNumber = std::uint16_t;
+/// With what the keys of a table begin: its number, or 255 and the number less 256.
+inline Bytes table_prefix(TableNumber table) {
+  const auto low = static_cast<std::uint8_t>(table);
+  return table < 256 ? Bytes{low} : Bytes{255, low};
+}
+inline TableNumber table_of(BytesView row_key) {
+  if (row_key.front() < 255 || row_key.size() < 2) return row_key.front();
+  return static_cast<TableNumber>(256 + row_key[1]);
+}
+inline BytesView without_table(BytesView row_key) {
+  return row_key.subspan(table_of(row_key) < 256 ? 1 : 2);
+}
+
 /// `Value` is a type of the codec, one that stores itself, or std::string for plain text. The build
 /// collects all declarations (table_list.h).
 template <typename Key, typename Value>
 struct Table {
-  constexpr Table(std::uint8_t first_byte, std::string_view table_name, TableClass of_rows)
-      : number(first_byte), name(table_name), table_class(of_rows) {}
+  constexpr Table(TableNumber table_number, std::string_view table_name, TableClass of_rows)
+      : number(table_number), name(table_name), table_class(of_rows) {}
 
-  std::uint8_t number;  ///< first byte of its keys; never changes
+  TableNumber number;
   std::string_view name;
   TableClass table_class;
 };
@@ -98,7 +113,7 @@ Key take_key(BytesView& in) {
 
 template <typename Key, typename Value>
 Bytes row_key(const Table<Key, Value>& table, const std::type_identity_t<Key>& key) {
-  Bytes out = {table.number};
+  Bytes out = table_prefix(table.number);
   append_key(out, key);
   return out;
 }
@@ -215,7 +230,7 @@ class LocalStore {
   Result<std::vector<Row<Key, Value>>> scan(const Table<Key, Value>& table,
                                             const std::type_identity_t<std::optional<Key>>& after,
                                             std::size_t limit) const {
-    return typed<Key, Value>({table.number}, key_after(table, after), limit);
+    return typed<Key, Value>(table_prefix(table.number), key_after(table, after), limit);
   }
   /// As scan(), without decrypting the rows. Returns: Errc::store_corrupt, Errc::io_failed.
   template <typename Key, typename Value>
@@ -223,10 +238,10 @@ class LocalStore {
                                 const std::type_identity_t<std::optional<Key>>& after,
                                 std::size_t limit) const {
     TRY(const std::vector<ledger::KeyValue> rows,
-        rows_->scan({Bytes{table.number}, key_after(table, after), {}}, limit));
+        rows_->scan({table_prefix(table.number), key_after(table, after), {}}, limit));
     std::vector<Key> out;
     for (const ledger::KeyValue& row : rows) {
-      BytesView key = BytesView(row.key).subspan(1);
+      BytesView key = without_table(row.key);
       out.push_back(take_key<Key>(key));
     }
     return out;
@@ -247,7 +262,7 @@ class LocalStore {
   Result<std::vector<Row<std::pair<First, Second>, Value>>> scan_of(
       const Table<std::pair<First, Second>, Value>& table, const std::type_identity_t<First>& first,
       std::size_t limit = kAllRows) const {
-    Bytes prefix = {table.number};
+    Bytes prefix = table_prefix(table.number);
     append_key(prefix, first);
     return typed<std::pair<First, Second>, Value>(prefix, {}, limit);
   }
@@ -256,11 +271,12 @@ class LocalStore {
   Result<std::multimap<First, Second>> keys_of(const Table<std::pair<First, Second>, Value>& table,
                                                const std::vector<First>& firsts) const {
     std::vector<Bytes> prefixes;
-    for (const First& first : firsts) append_key(prefixes.emplace_back(1, table.number), first);
+    for (const First& first : firsts)
+      append_key(prefixes.emplace_back(table_prefix(table.number)), first);
     TRY(const std::vector<Bytes> found, rows_->keys_below(std::move(prefixes)));
     std::multimap<First, Second> out;
     for (const Bytes& one : found) {
-      BytesView key = BytesView(one).subspan(1);
+      BytesView key = without_table(one);
       out.insert(take_key<std::pair<First, Second>>(key));
     }
     return out;
@@ -295,7 +311,7 @@ class LocalStore {
   }
   std::shared_lock<std::shared_mutex> lock_for_commit() const;
   std::vector<ledger::RowStore::Change> encrypted(Changes changes) const;
-  Error unreadable(std::uint8_t table, const Error& why) const;
+  Error unreadable(TableNumber table, const Error& why) const;
   Result<std::optional<crypto::Secret>> read(const Bytes& row_key) const;
   Result<std::vector<Opened>> read_range(const Bytes& prefix, const Bytes& from,
                                          std::size_t limit) const;
@@ -315,9 +331,9 @@ class LocalStore {
     TRY(const std::vector<Opened> opened, read_range(prefix, from, limit));
     std::vector<Row<Key, Value>> out;
     for (const Opened& one : opened) {
-      BytesView key = BytesView(one.key).subspan(1);
+      BytesView key = without_table(one.key);
       Result<Value> value = value_of<Value>(one.plain.view());
-      if (!value) return unreadable(one.key.front(), value.error());
+      if (!value) return unreadable(table_of(one.key), value.error());
       out.push_back({take_key<Key>(key), *std::move(value)});
     }
     return out;

@@ -235,8 +235,8 @@ class FolderImport {
   }
 
   Result<void> erase_rows() const {
-    for (const std::uint8_t table : tables_of_old_folders().at(folder_.name)) {
-      const Bytes prefix = {table};
+    for (const TableNumber table : tables_of_old_folders().at(folder_.name)) {
+      const Bytes prefix = table_prefix(table);
       for (;;) {
         TRY(const auto rows, store_.rows().scan({prefix, {}, {}}, kRowsOfCommit));
         if (rows.empty()) break;

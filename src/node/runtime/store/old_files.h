@@ -14,7 +14,7 @@
 
 namespace baolian::node {
 
-using OldFolders = std::map<std::string_view, std::vector<std::uint8_t>>;
+using OldFolders = std::map<std::string_view, std::vector<TableNumber>>;
 /// The numbers of the tables that replace each folder. `baolian restore --folder` takes its name.
 const OldFolders& tables_of_old_folders();
 

@@ -16,10 +16,10 @@ constexpr const char* kUnconfirmedMark = "/local.unconfirmed";
 
 template <typename Key>
 Result<std::vector<Key>> plain_keys(const ledger::RowStore& store, const Table<Key, Mark>& table) {
-  TRY(const auto rows, store.scan({Bytes{table.number}, {}, {}}, LocalStore::kAllRows));
+  TRY(const auto rows, store.scan({table_prefix(table.number), {}, {}}, LocalStore::kAllRows));
   std::vector<Key> out;
   for (const ledger::KeyValue& row : rows) {
-    BytesView key = BytesView(row.key).subspan(1);
+    BytesView key = without_table(row.key);
     out.push_back(take_key<Key>(key));
   }
   return out;

@@ -8,7 +8,7 @@
 namespace baolian::node {
 
 struct TableInfo {
-  std::uint8_t number;
+  TableNumber number;
   std::string_view name;
   TableClass table_class;
 };

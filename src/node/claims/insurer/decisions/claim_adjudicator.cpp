@@ -200,7 +200,7 @@ void keep_from_program(const Services& services, const CaseFile& file,
 contracts::Decision dispute(const CaseFile& file) {
   contracts::Decision out;
   const bool may_ask = file.claim.supplements.empty() && file.claim.reviews == 0;
-  out.engine = contracts::kEngineVersionMax;
+  out.engine = contracts::kReplayingEngine;
   out.outcome = may_ask ? Outcome::needs_paper : Outcome::needs_person;
   for (const contracts::ReportDifference one : file.differences) {
     out.reasons.push_back({contracts::ReasonCode::report_differs, static_cast<std::uint32_t>(one)});

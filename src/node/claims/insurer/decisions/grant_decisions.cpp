@@ -174,7 +174,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::decide_again(const claims::Cla
 Result<ClaimAdjudicator::Stage> ClaimAdjudicator::pass_unread(const ClaimId& id) {
   Draft drafted;
   TRY(drafted.file, case_without_bill(services_, contents_, id));
-  drafted.decision.engine = contracts::kEngineVersionMax;
+  drafted.decision.engine = contracts::kReplayingEngine;
   TRY(complete(drafted));
   TRY(post_applied(drafted.content, {}));
   return Stage::settled;
@@ -229,7 +229,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft_money(const ClaimId& id)
   };
   if (std::ranges::any_of(out.before.invoices, is_doubled)) {
     // Validators take a decision on such an invoice only from a person.
-    out.decision.engine = contracts::kEngineVersionMax;
+    out.decision.engine = contracts::kReplayingEngine;
     out.decision.reasons = {{contracts::ReasonCode::invoice_doubled, 0}};
   } else {
     out.decision = contracts::decide_money(out.file.settlement);
