@@ -88,7 +88,7 @@ TEST_CASE("format 3: an outpatient visit counts only with its kind", "[fhir][for
   extensions[0]["valueCode"] = "therapy-course";
   CHECK(read_one(bundle).payload.details.kind == ReportKind::therapy_course);
   extensions[0]["valueCode"] = "dental";
-  refuses(bundle, "use special-outpatient or therapy-course");
+  refuses(bundle, "use special-outpatient, outpatient or therapy-course");
   extensions.erase(0);
   refuses(bundle, "of class AMB: no inpatient stay");
 }

@@ -321,6 +321,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
 
   TRY(StayDetails read, read_details(bundle, stay, options.utc_offset_minutes));
   payload.details = std::move(read.details);
+  TRY(payload.context, read_context(stay));
   if (read.prescription != nullptr) sources.insert(read.prescription);
   if (read.has_several_settlements) {
     notes.push_back(encounter.place() +

@@ -11,6 +11,8 @@
 namespace baolian::fhir {
 namespace {
 
+using contracts::BillKind;
+using contracts::FactValue;
 using contracts::Prescription;
 using contracts::ReportKind;
 
@@ -20,6 +22,8 @@ constexpr std::string_view kSettlementExtension =
     "https://baolian.example/fhir/StructureDefinition/settlement-number";
 constexpr std::string_view kDiseaseExtension =
     "https://baolian.example/fhir/StructureDefinition/special-disease";
+constexpr std::string_view kFactsExtension =
+    "https://baolian.example/fhir/StructureDefinition/bill-facts";
 constexpr std::string_view kSaleNumberSystem =
     "https://baolian.example/fhir/NamingSystem/sale-number";
 
@@ -170,11 +174,50 @@ Result<void> add_registration(const BundleEntry& encounter, contracts::BillDetai
   return ok();
 }
 
+std::vector<const BundleEntry*> extension_owners(const Stay& stay) {
+  std::vector<const BundleEntry*> out = stay.claims;
+  if (stay.kind != ReportKind::pharmacy_sale) out.push_back(stay.encounter);
+  return out;
+}
+
+/// An error repeats the text, and one that is no short word could be personal data.
+std::string fact_word(const JsonNode* node) {
+  const std::string text = node != nullptr ? node->text : "";
+  const auto is_letter = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '-';
+  };
+  const bool is_digit = text.size() == 1 && text[0] >= '0' && text[0] <= '9';
+  return is_digit || (text.size() <= 16 && std::ranges::all_of(text, is_letter)) ? text : "?";
+}
+
+/// Several resources of a bill may state a fact, if they agree.
+Result<void> add_facts(const BundleEntry& owner, contracts::FactValues& out) {
+  const std::string place = owner.place() + " bill-facts";
+  TRY(const JsonNode* found, extension(*owner.resource, kFactsExtension, place));
+  if (found == nullptr) return ok();
+  TRY(const auto parts, shared_list(*found, "extension", place));
+  if (parts.empty()) return invalid_at(place, "give it one part for each fact");
+  contracts::FactValues own;
+  for (const JsonNode& part : parts) {
+    const JsonNode* value = part.find(part.find("valueCode") ? "valueCode" : "valueString");
+    const auto read = contracts::read_stated_fact(fact_word(part.find("url")), fact_word(value));
+    if (!read) return invalid_at(place, read.error().context);
+    own.push_back(*read);
+  }
+  for (const FactValue& one : out) {
+    if (!std::ranges::contains(own, one)) own.push_back(one);
+  }
+  if (const auto checked = contracts::check_stated_facts(own); !checked) {
+    return invalid_at(place, checked.error().context);
+  }
+  std::ranges::sort(own);
+  out = std::move(own);
+  return ok();
+}
+
 Result<void> add_settlement_number(const Stay& stay, StayDetails& out) {
-  std::vector<const BundleEntry*> owners = stay.claims;
-  if (stay.kind != ReportKind::pharmacy_sale) owners.push_back(stay.encounter);
   std::string& number = out.details.settlement_number;
-  for (const BundleEntry* owner : owners) {
+  for (const BundleEntry* owner : extension_owners(stay)) {
     TRY(std::string stated, extension_value(*owner->resource, kSettlementExtension,
                                             owner->place() + " settlement-number"));
     if (stated.empty()) continue;
@@ -187,15 +230,17 @@ Result<void> add_settlement_number(const Stay& stay, StayDetails& out) {
 
 }  // namespace
 
-Result<std::optional<ReportKind>> stated_kind(const BundleEntry& encounter) {
+Result<std::optional<BillKind>> stated_kind(const BundleEntry& encounter) {
   const std::string place = encounter.place() + " report-kind";
   TRY(const std::string code, extension_value(*encounter.resource, kKindExtension, place));
-  if (code.empty()) return std::optional<ReportKind>{};
+  if (code.empty()) return std::optional<BillKind>{};
+  if (same_normalized(code, "outpatient")) return std::optional(BillKind::outpatient);
   if (same_normalized(code, "special-outpatient")) {
-    return std::optional(ReportKind::special_outpatient);
+    return std::optional(BillKind::special_outpatient);
   }
-  if (same_normalized(code, "therapy-course")) return std::optional(ReportKind::therapy_course);
-  return invalid_at(place, "the kind is not known; use special-outpatient or therapy-course");
+  if (same_normalized(code, "therapy-course")) return std::optional(BillKind::therapy_course);
+  return invalid_at(place,
+                    "the kind is not known; use special-outpatient, outpatient or therapy-course");
 }
 
 bool is_sale(const BundleEntry& entry) {
@@ -265,6 +310,19 @@ Result<StayDetails> read_details(const Bundle& bundle, const Stay& stay, int utc
     TRY(add_prescription(bundle, *claim, utc_offset_minutes, out));
   }
   return out;
+}
+
+Result<std::optional<contracts::BillContext>> read_context(const Stay& stay) {
+  contracts::BillContext out{.is_ordinary_visit = stay.is_ordinary_visit};
+  if (!stay.is_reversed) {
+    for (const BundleEntry* owner : extension_owners(stay)) TRY(add_facts(*owner, out.facts));
+  }
+  constexpr auto kEmergency = contracts::BillFact::emergency;
+  if (stay.is_ordinary_visit && !contracts::find_fact(out.facts, kEmergency)) {
+    contracts::set_fact(out.facts,
+                        {kEmergency, stay.is_emergency ? FactValue::kYes : FactValue::kNo});
+  }
+  return out.facts.empty() ? std::nullopt : std::optional(std::move(out));
 }
 
 }  // namespace baolian::fhir

@@ -1,5 +1,5 @@
-/// What only bill format 3 has: kinds, sales, the end of an interim bill, the settlement number,
-/// registration and prescription (docs/spec/bills.md, section 8). Internal to fhir/.
+/// What bill formats 3 and 4 add: kinds, sales, the end of an interim bill, the settlement number,
+/// registration, prescription and facts (docs/spec/bills.md, section 8). Internal to fhir/.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace baolian::fhir {
 inline constexpr std::size_t kTimeBytesMax = 64;  ///< of the text of a time
 
 /// The kind that the Encounter's extension report-kind names; none without the extension.
-Result<std::optional<contracts::ReportKind>> stated_kind(const BundleEntry& encounter);
+Result<std::optional<contracts::BillKind>> stated_kind(const BundleEntry& encounter);
 
 /// Whether this is a Claim of type pharmacy and use claim in which nothing refers to an Encounter.
 bool is_sale(const BundleEntry& entry);
@@ -34,5 +34,8 @@ struct StayDetails {
   bool has_several_settlements = false;       ///< details.settlement_number is then empty
 };
 Result<StayDetails> read_details(const Bundle& bundle, const Stay& stay, int utc_offset_minutes);
+
+/// None for a bill that is no ordinary visit and states no fact.
+Result<std::optional<contracts::BillContext>> read_context(const Stay& stay);
 
 }  // namespace baolian::fhir

@@ -49,6 +49,7 @@ struct EncounterFacts {
   Progress progress = Progress::other;
   std::string status;
   std::string class_code;
+  bool is_ordinary_visit = false;
 };
 
 Result<EncounterFacts> facts_of(const BundleEntry& entry) {
@@ -60,8 +61,13 @@ Result<EncounterFacts> facts_of(const BundleEntry& entry) {
   if (status == "CANCELLED" || status == "ENTERED-IN-ERROR") out.progress = Progress::cancelled;
   TRY(out.class_code, class_of(entry));
   if (is_inpatient_class(out.class_code)) out.kind = ReportKind::inpatient_discharge;
-  if (out.class_code == "AMB") {
-    TRY(out.kind, stated_kind(entry));
+  if (out.class_code != "AMB" && out.class_code != "EMER") return out;
+  TRY(const auto stated, stated_kind(entry));
+  out.is_ordinary_visit = stated == contracts::BillKind::outpatient;
+  if (out.is_ordinary_visit) {
+    out.kind = ReportKind::special_outpatient;
+  } else if (stated && out.class_code == "AMB") {
+    out.kind = static_cast<ReportKind>(*stated);
   }
   return out;
 }
@@ -277,8 +283,11 @@ class StayFinder {
       add_other(entry, facts->progress);
     } else {
       add_stay(entry, std::nullopt);
-      found_.stays.back().kind = *facts->kind;
-      found_.stays.back().progress = facts->progress;
+      Stay& stay = found_.stays.back();
+      stay.kind = *facts->kind;
+      stay.progress = facts->progress;
+      stay.is_ordinary_visit = facts->is_ordinary_visit;
+      stay.is_emergency = facts->class_code == "EMER";
     }
   }
 

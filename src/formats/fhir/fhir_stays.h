@@ -29,7 +29,9 @@ struct Stay {
   contracts::ReportKind kind = contracts::ReportKind::inpatient_discharge;
   Progress progress = Progress::finished;
   std::vector<const BundleEntry*> void_bills = {};  ///< cancelled, credited or replaced
-  bool is_reversed = false;  ///< it has only void bills, and no other one may be meant for it
+  bool is_reversed = false;        ///< it has only void bills, and no other one may be meant for it
+  bool is_ordinary_visit = false;  ///< its kind is special_outpatient
+  bool is_emergency = false;       ///< its class is EMER
 
   void refuse(Error error) {
     if (!refused) refused = std::move(error);

@@ -307,6 +307,12 @@ std::string latest_time(const NationalStay& stay, std::string start, int zone) {
   return start;
 }
 
+std::string settled_extension() {
+  return fmt::format(R"({{"url":"{}StructureDefinition/bill-facts",)"
+                     R"("extension":[{{"url":"settled","valueCode":"yes"}}]}})",
+                     kOwnNames);
+}
+
 /// `last`: the last valid invoice, else the last one.
 Result<std::string> encounter_json(const std::string& number, const NationalStay& stay,
                                    const NationalInvoice& last, int zone) {
@@ -330,11 +336,12 @@ Result<std::string> encounter_json(const std::string& number, const NationalStay
   return fmt::format(
       R"({{"resourceType":"Encounter","id":"stay","identifier":[{{"type":{},"value":{}}}],)"
       R"("status":"{}","class":{},"subject":{{"reference":"Patient/patient"}},)"
-      R"("period":{{"start":"{}"{}}}{}}})",
+      R"("period":{{"start":"{}"{}}}{},"extension":[{}]}})",
       hl7_concept("v2-0203", "VN"), json_quoted(number), end.empty() ? "in-progress" : "finished",
       coding_json("http://terminology.hl7.org/CodeSystem/v3-ActCode", "IMP"), start,
       end.empty() ? "" : ",\"end\":" + json_quoted(end),
-      department.empty() ? "" : R"(,"serviceType":{"text":)" + json_quoted(department) + '}');
+      department.empty() ? "" : R"(,"serviceType":{"text":)" + json_quoted(department) + '}',
+      settled_extension());
 }
 
 }  // namespace
