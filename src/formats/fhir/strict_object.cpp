@@ -37,6 +37,27 @@ std::string misspelt(const JsonNode& object, std::string_view key) {
   return "";
 }
 
+Result<std::uint64_t> whole_of(const JsonNode& node, std::uint64_t max, const std::string& place) {
+  std::uint64_t out = 0;
+  const char* end = node.text.data() + node.text.size();
+  const auto read = std::from_chars(node.text.data(), end, out);
+  if (node.kind != JsonNode::Kind::number || read.ec != std::errc{} || read.ptr != end ||
+      out > max) {
+    return bad(place, "must be a whole number of 0 to " + std::to_string(max));
+  }
+  return out;
+}
+
+Result<std::uint32_t> ratio_of(const std::string& text, const std::string& place) {
+  const auto out = parse_amount(text, kRatioDigits);
+  if (!out || *out > UINT32_MAX) {
+    return bad(
+        place,
+        "must be a plain decimal number with at most 6 digits after the point, such as \"0.9\"");
+  }
+  return static_cast<std::uint32_t>(*out);
+}
+
 }  // namespace
 
 Result<StrictObject> StrictObject::open(const JsonNode& node, std::string place) {
@@ -83,13 +104,7 @@ Result<bool> StrictObject::flag(std::string_view key) {
 
 Result<std::uint64_t> StrictObject::whole(std::string_view key, std::uint64_t max) {
   TRY(const JsonNode* found, member(key, JsonNode::Kind::number, "a whole number"));
-  std::uint64_t out = 0;
-  const char* end = found->text.data() + found->text.size();
-  const auto read = std::from_chars(found->text.data(), end, out);
-  if (read.ec != std::errc{} || read.ptr != end || out > max) {
-    return bad(place(key), "must be a whole number of 0 to " + std::to_string(max));
-  }
-  return out;
+  return whole_of(*found, max, place(key));
 }
 
 Result<std::uint64_t> StrictObject::amount(std::string_view key, unsigned minor_digits) {
@@ -100,13 +115,7 @@ Result<std::uint64_t> StrictObject::amount(std::string_view key, unsigned minor_
 
 Result<std::uint32_t> StrictObject::ratio(std::string_view key) {
   TRY(const JsonNode* found, member(key, JsonNode::Kind::text, "a share as text, such as \"0.2\""));
-  const auto out = parse_amount(found->text, kRatioDigits);
-  if (!out || *out > UINT32_MAX) {
-    return bad(
-        place(key),
-        "must be a plain decimal number with at most 6 digits after the point, such as \"0.9\"");
-  }
-  return static_cast<std::uint32_t>(*out);
+  return ratio_of(found->text, place(key));
 }
 
 Result<std::uint32_t> StrictObject::date(std::string_view key) {
@@ -141,6 +150,28 @@ Result<std::vector<std::string>> StrictObject::texts(std::string_view key) {
   for (const JsonNode& item : found->items) {
     if (item.kind != JsonNode::Kind::text) return bad(place(key), "must be a list of texts");
     out.push_back(item.text);
+  }
+  return out;
+}
+
+Result<std::vector<std::uint64_t>> StrictObject::wholes(std::string_view key, std::uint64_t max) {
+  TRY(const JsonNode* found, member(key, JsonNode::Kind::list, "a list"));
+  std::vector<std::uint64_t> out;
+  for (const JsonNode& item : found->items) {
+    TRY(const std::uint64_t one,
+        whole_of(item, max, place(key) + '[' + std::to_string(out.size()) + ']'));
+    out.push_back(one);
+  }
+  return out;
+}
+
+Result<std::vector<std::uint32_t>> StrictObject::ratios(std::string_view key) {
+  TRY(const std::vector<std::string> items, texts(key));
+  std::vector<std::uint32_t> out;
+  for (const std::string& item : items) {
+    TRY(const std::uint32_t one,
+        ratio_of(item, place(key) + '[' + std::to_string(out.size()) + ']'));
+    out.push_back(one);
   }
   return out;
 }

@@ -29,6 +29,7 @@ class StrictObject {
   static Result<StrictObject> open(const JsonNode& node, std::string place);
 
   bool has(std::string_view key) const { return node_->find(key) != nullptr; }
+  const std::vector<std::string>& keys() const { return node_->keys; }
 
   Result<std::string> text(std::string_view key);
   /// A text that is compared with codes of bills: see check_visible().
@@ -47,6 +48,8 @@ class StrictObject {
   /// The objects of a list. Each of them knows its place for errors.
   Result<std::vector<StrictObject>> objects(std::string_view key);
   Result<std::vector<std::string>> texts(std::string_view key);
+  Result<std::vector<std::uint64_t>> wholes(std::string_view key, std::uint64_t max);
+  Result<std::vector<std::uint32_t>> ratios(std::string_view key);
 
   /// A text that must be one of the enum's names.
   template <CodecEnum E>

@@ -8,6 +8,7 @@
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/strict_object.h"
+#include "formats/input/condition_json.h"
 #include "formats/input/json_parts.h"
 #include "ledger/field_limits.h"
 
@@ -19,10 +20,13 @@ using contracts::CatalogKind;
 using contracts::ClassAmount;
 using contracts::CodeRange;
 using contracts::DeductibleGroup;
+using contracts::GroupCase;
 using contracts::Liability;
 using contracts::Product;
 using contracts::ProductClass;
 using contracts::Provenance;
+using contracts::Sublimit;
+using contracts::SublimitMeasure;
 using contracts::Tier;
 using Json = nlohmann::ordered_json;
 
@@ -48,6 +52,20 @@ Result<Tier> read_tier(fhir::StrictObject& object, unsigned minor_digits) {
   return out;
 }
 
+Result<GroupCase> read_case(fhir::StrictObject& object, unsigned minor_digits) {
+  GroupCase out;
+  TRY(out.when, read_when(object));
+  TRY(out.ratios, object.ratios("ratios"));
+  if (object.has("pre_existing_ratios")) {
+    TRY(out.pre_existing_ratios, object.ratios("pre_existing_ratios"));
+  }
+  if (object.has("deductible")) {
+    TRY(out.deductible, object.amount("deductible", minor_digits));
+  }
+  TRY(object.finish());
+  return out;
+}
+
 Result<DeductibleGroup> read_group(fhir::StrictObject& object, unsigned minor_digits) {
   DeductibleGroup out;
   TRY(out.id, read_u16(object, "id"));
@@ -56,6 +74,12 @@ Result<DeductibleGroup> read_group(fhir::StrictObject& object, unsigned minor_di
   TRY(out.tiers, read_list(object, "tiers", read_tier, minor_digits));
   if (object.has("pre_existing_tiers")) {
     TRY(out.pre_existing_tiers, read_list(object, "pre_existing_tiers", read_tier, minor_digits));
+  }
+  if (object.has("cases")) {
+    TRY(out.cases, read_list(object, "cases", read_case, minor_digits));
+    // Before check_product(), which compares each case with all earlier ones.
+    TRY(fhir::with_place(object.place("cases"),
+                         ledger::check_field_limits(contracts::DeductibleGroup4{out.cases})));
   }
   TRY(object.finish());
   return out;
@@ -73,7 +97,7 @@ Result<std::vector<contracts::BillKind>> read_reports(fhir::StrictObject& object
   return fail(Errc::bad_argument,
               object.place("reports") +
                   " must list at least one of inpatient_discharge, special_outpatient, "
-                  "pharmacy_sale and therapy_course, each once");
+                  "pharmacy_sale, therapy_course and outpatient, each once");
 }
 
 Result<CatalogId> read_named_list(fhir::StrictObject& object, std::string_view key,
@@ -149,8 +173,47 @@ Result<Liability> read_liability(fhir::StrictObject& object, unsigned minor_digi
   if (object.has("reports")) {
     TRY(out.reports, read_reports(object));
   }
+  if (object.has("when")) {
+    TRY(out.when, read_when(object));
+  }
   TRY(out.covered, read_list(object, "covered", read_range));
   TRY(out.not_covered, read_list(object, "not_covered", read_range));
+  TRY(object.finish());
+  return out;
+}
+
+Result<SublimitMeasure> read_measure(const fhir::StrictObject& object) {
+  std::vector<SublimitMeasure> found;
+  for (const std::string& key : object.keys()) {
+    if (const auto measure = enum_from_name<SublimitMeasure>(key)) found.push_back(*measure);
+  }
+  if (found.size() == 1) return found.front();
+  std::string place = object.place("");
+  place.pop_back();
+  return fail(Errc::bad_argument, place + " must have exactly one of payout, bills and expense");
+}
+
+Result<Sublimit> read_sublimit(fhir::StrictObject& object, unsigned minor_digits) {
+  Sublimit out;
+  TRY(const std::vector<std::uint64_t> ids, object.wholes("liabilities", UINT16_MAX));
+  for (const std::uint64_t id : std::set(ids.begin(), ids.end())) {
+    out.liabilities.push_back(static_cast<std::uint16_t>(id));
+  }
+  TRY(out.per, object.choice<contracts::SublimitPeriod>("per"));
+  TRY(out.measure, read_measure(object));
+  const std::string_view key = enum_name(out.measure);
+  TRY(out.most, out.measure == SublimitMeasure::bills ? object.whole(key, UINT16_MAX)
+                                                      : object.amount(key, minor_digits));
+  if (object.has("items")) {
+    TRY(out.items, read_list(object, "items", read_range));
+    if (out.items.empty()) {
+      return fail(Errc::bad_argument,
+                  object.place("items") + " is empty; without it all items count");
+    }
+  }
+  if (object.has("when")) {
+    TRY(out.when, read_when(object));
+  }
   TRY(object.finish());
   return out;
 }
@@ -305,6 +368,19 @@ void add_default_renewal_gap(Product& product) {
       {"renewal_gap_days", contracts::ProvenanceKind::assumed, "the default"});
 }
 
+/// The later formats encode members that are not among the fields of Product.
+Result<void> check_encoded_limits(const Product& product) {
+  contracts::Product4 later{
+      {}, {{}, product, {}, {}, {}, {}, product.policies}, {}, {}, product.sublimits};
+  for (const Liability& one : product.liabilities) {
+    later.product.liabilities.push_back({one.reports, one.terms});
+  }
+  for (const DeductibleGroup& one : product.groups) {
+    later.product.groups.push_back({one.pre_existing_tiers});
+  }
+  return ledger::check_field_limits(later);
+}
+
 /// Whether `path` equals `above` or is below it.
 bool lies_under(std::string_view path, std::string_view above) {
   return path.starts_with(above) && (path.size() == above.size() || path[above.size()] == '/');
@@ -325,9 +401,9 @@ Result<void> check_provenance(const Product& product) {
       return lies_under(value.path, one.path);
     });
     // A file may state the default of these, which is not among the values.
-    constexpr std::array<std::string_view, 6> kOptional{"items_tolerance", "public_settlement",
-                                                        "classes",         "pre_existing",
-                                                        "waiting_not_for", "sharers"};
+    constexpr std::array<std::string_view, 7> kOptional{
+        "items_tolerance", "public_settlement", "classes",  "pre_existing",
+        "waiting_not_for", "sharers",           "sublimits"};
     if (!known && std::ranges::count(kOptional, one.path) == 0) {
       return fail(Errc::bad_argument, "provenance: the product has no value " + one.path);
     }
@@ -364,6 +440,27 @@ Json tiers_json(const std::vector<Tier>& tiers, unsigned minor_digits) {
   return out;
 }
 
+Json case_json(const GroupCase& one, unsigned minor_digits) {
+  Json out;
+  write_when(one.when, out);
+  for (const std::uint32_t ratio : one.ratios) out["ratios"].push_back(written_ratio(ratio));
+  for (const std::uint32_t ratio : one.pre_existing_ratios) {
+    out["pre_existing_ratios"].push_back(written_ratio(ratio));
+  }
+  if (one.deductible) out["deductible"] = written_amount(*one.deductible, minor_digits);
+  return out;
+}
+
+Json sublimit_json(const Sublimit& one, unsigned minor_digits) {
+  Json out = {{"liabilities", one.liabilities}, {"per", enum_name(one.per)}};
+  out[std::string(enum_name(one.measure))] = one.measure == SublimitMeasure::bills
+                                                 ? Json(one.most)
+                                                 : Json(written_amount(one.most, minor_digits));
+  if (!one.items.empty()) out["items"] = ranges_json(one.items);
+  write_when(one.when, out);
+  return out;
+}
+
 Json group_json(const DeductibleGroup& group, unsigned minor_digits) {
   Json out = {{"id", group.id},
               {"amount", written_amount(group.amount, minor_digits)},
@@ -372,6 +469,7 @@ Json group_json(const DeductibleGroup& group, unsigned minor_digits) {
   if (!group.pre_existing_tiers.empty()) {
     out["pre_existing_tiers"] = tiers_json(group.pre_existing_tiers, minor_digits);
   }
+  for (const GroupCase& one : group.cases) out["cases"].push_back(case_json(one, minor_digits));
   return out;
 }
 
@@ -383,6 +481,7 @@ Json liability_json(const Liability& liability, unsigned minor_digits) {
               {"group", liability.group},
               {"limit", written_amount(liability.limit, minor_digits)}};
   for (const auto kind : liability.reports) out["reports"].push_back(enum_name(kind));
+  write_when(liability.when, out);
   out["covered"] = ranges_json(liability.covered);
   out["not_covered"] = ranges_json(liability.not_covered);
   const contracts::LiabilityTerms& terms = liability.terms;
@@ -463,11 +562,16 @@ std::string tiers_text(const Product& product, const std::vector<Tier>& tiers) {
   return out;
 }
 
+template <typename Value>
+std::string listed_text(const std::vector<Value>& values, auto text_of) {
+  std::string out;
+  for (const Value value : values) out += (out.empty() ? "" : ", ") + std::string(text_of(value));
+  return out;
+}
+
 template <typename Enum>
 std::string names_text(const std::vector<Enum>& values) {
-  std::string out;
-  for (const Enum value : values) out += (out.empty() ? "" : ", ") + std::string(enum_name(value));
-  return out;
+  return listed_text(values, enum_name<Enum>);
 }
 
 /// Collects values, each with its most specific provenance.
@@ -500,9 +604,30 @@ class Values {
     }
     money(at + "limit", one.limit);
     if (!one.reports.empty()) add(at + "reports", names_text(one.reports));
+    if (!one.when.empty()) add(at + "when", when_text(one.when));
     add(at + "covered", ranges_text(one.covered, "every item"));
     add(at + "not_covered", ranges_text(one.not_covered, "none"));
     liability_terms(at, one.terms);
+  }
+  void group_case(const std::string& at, const GroupCase& one) {
+    add(at + "when", when_text(one.when));
+    add(at + "ratios", listed_text(one.ratios, percent_text));
+    if (!one.pre_existing_ratios.empty()) {
+      add(at + "pre_existing_ratios", listed_text(one.pre_existing_ratios, percent_text));
+    }
+    if (one.deductible) money(at + "deductible", *one.deductible);
+  }
+  void sublimit(const std::string& at, const Sublimit& one) {
+    add(at + "liabilities",
+        listed_text(one.liabilities, [](int id) { return std::to_string(id); }));
+    add(at + "per", std::string(enum_name(one.per)));
+    if (one.measure == SublimitMeasure::bills) {
+      add(at + "bills", std::to_string(one.most));
+    } else {
+      money(at + std::string(enum_name(one.measure)), one.most);
+    }
+    if (!one.items.empty()) add(at + "items", ranges_text(one.items, ""));
+    if (!one.when.empty()) add(at + "when", when_text(one.when));
   }
   void policies(const contracts::PolicyTerms& terms) {
     if (!terms.pre_existing.empty()) add("pre_existing", ranges_text(terms.pre_existing, ""));
@@ -561,15 +686,18 @@ Result<Product> read_product_json(std::string_view text, const ListFinder& find_
   const unsigned digits = out.minor_digits;
   TRY(out.groups, read_list(object, "groups", read_group, digits));
   TRY(out.liabilities, read_list(object, "liabilities", read_liability, digits, &find_list));
+  if (object.has("sublimits")) {
+    TRY(out.sublimits, read_list(object, "sublimits", read_sublimit, digits));
+  }
   TRY(out.excluded_diagnoses, read_list(object, "excluded_diagnoses", read_range));
   TRY(out.policies, read_policy_terms(object, digits));
   TRY(out.provenance, read_list(object, "provenance", read_provenance));
   TRY(object.finish());
   add_default_renewal_gap(out);
-  // This check comes first, because its errors refer to the file. check_field_limits() refers to
+  // This check comes first, because its errors refer to the file. check_encoded_limits() refers to
   // the canonical form.
   TRY(contracts::check_product(out));
-  TRY(ledger::check_field_limits(out));
+  TRY(check_encoded_limits(out));
   TRY(check_provenance(out));
   return out;
 }
@@ -608,6 +736,7 @@ std::string write_product_json(const Product& product) {
   for (const auto& liability : product.liabilities) {
     out["liabilities"].push_back(liability_json(liability, digits));
   }
+  for (const auto& one : product.sublimits) out["sublimits"].push_back(sublimit_json(one, digits));
   out["excluded_diagnoses"] = ranges_json(product.excluded_diagnoses);
   write_policy_terms(product.policies, digits, out);
   out["provenance"] = Json::array();
@@ -647,8 +776,14 @@ std::vector<ProductValue> product_values(const Product& product) {
     if (!group.pre_existing_tiers.empty()) {
       values.add(at + "pre_existing_tiers", tiers_text(product, group.pre_existing_tiers));
     }
+    for (std::size_t i = 0; i < group.cases.size(); ++i) {
+      values.group_case(at + "cases/" + std::to_string(i + 1) + '/', group.cases[i]);
+    }
   }
   for (const Liability& liability : product.liabilities) values.liability(liability);
+  for (std::size_t i = 0; i < product.sublimits.size(); ++i) {
+    values.sublimit("sublimits/" + std::to_string(i + 1) + '/', product.sublimits[i]);
+  }
   values.add("excluded_diagnoses", ranges_text(product.excluded_diagnoses, "none"));
   values.policies(product.policies);
   return values.take();
