@@ -171,6 +171,7 @@ void inherit_bill_facts(std::vector<AuditedDecision>& decisions) {
         one.bill.decision.cause() != CauseKind::money) {
       continue;
     }
+    one.bill.product = stood->bill.product;
     one.bill.invoices = stood->bill.invoices;
     one.bill.stay_expenses = stood->bill.stay_expenses;
     one.stated.grant->admitted_day = stood->stated.grant->admitted_day;

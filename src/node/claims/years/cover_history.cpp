@@ -9,6 +9,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "crypto/pedersen.h"
+#include "node/claims/years/bill_terms.h"
 #include "node/claims/years/policy_years.h"
 #include "node/claims/years/recompute.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -226,16 +227,15 @@ class HistoryReader {
         !std::ranges::all_of(checks, &Recomputation::Check::holds)) {
       return fail(Errc::evidence_invalid, "its file does not open what is on the chain");
     }
-    auto& terms = terms_[claim.policy];
-    if (!terms) {
+    if (!terms_.contains(claim.policy)) {
       TRY(const contracts::Product product, contents_.product(row->content));
-      terms = std::make_shared<const contracts::Product>(product.for_class(policy->premium_class));
+      terms_.try_emplace(claim.policy, product, policy->premium_class);
     }
     TRY(auto decision, decode<contracts::Decision>(kept.file.decision));
     AuditedDecision one{
         .bill = {content.claim,
                  {.stay = claim.encounter},
-                 terms,
+                 terms_.at(claim.policy).of(decision),
                  std::move(decision),
                  std::move(kept.file.standings)},
         .stated = std::move(kept.file.settlement->facts),
@@ -331,7 +331,7 @@ class HistoryReader {
   claims::CoverHistory out_;
   std::vector<PolicyId> year_;
   std::map<ClaimId, contracts::ClaimState> claims_;
-  std::map<PolicyId, std::shared_ptr<const contracts::Product>> terms_;
+  std::map<PolicyId, BillTerms> terms_;
   std::set<PolicyId> with_final_payouts_;   ///< from before protocol version 3
   std::map<BillId, std::uint32_t> months_;  ///< of the discharge
   std::map<BillId, contracts::BillOrder> orders_;

@@ -6,6 +6,7 @@
 #include "claims/decision_sums.h"
 #include "crypto/hash.h"
 #include "node/claims/common/standing_decisions.h"
+#include "node/claims/years/bill_terms.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
@@ -15,7 +16,6 @@ namespace baolian::node {
 namespace {
 
 using contracts::Accumulators;
-using SharedProduct = std::shared_ptr<const contracts::Product>;
 
 Error year_has_changed() { return fail(Errc::busy, "the policy year has just changed"); }
 
@@ -25,20 +25,20 @@ Error year_lacks_openings() {
               "of 'baolian node status'");
 }
 
-Result<SharedProduct> class_terms_of(const Services& services, const PublicContents& contents,
-                                     const PolicyId& id) {
+Result<BillTerms> class_terms_of(const Services& services, const PublicContents& contents,
+                                 const PolicyId& id) {
   const auto policy = contracts::find_policy(services.state(), id);
   const auto row =
       policy ? contracts::find_product(services.state(), policy->product, policy->product_version)
              : std::nullopt;
   if (!row) return fail(Errc::not_found, "the policy is not on the chain");
   TRY(const contracts::Product product, contents.product(row->content));
-  return std::make_shared<const contracts::Product>(product.for_class(policy->premium_class));
+  return BillTerms(product, policy->premium_class);
 }
 
 /// Adds the claim's standing decision to the year, if it has one.
 Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& one,
-                           const SharedProduct& terms, OpenedYear& out) {
+                           BillTerms& terms, OpenedYear& out) {
   const auto payout = contracts::find_payout(services.state(), one.id);
   if (!payout) return ok();
   const auto decided = contracts::find_decision(services.state(), one.id, payout->number);
@@ -48,7 +48,7 @@ Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& 
   TRY(auto decision, decode<contracts::Decision>(kept.file.decision));
   const auto& grant = kept.file.settlement->facts.grant;
   auto order = grant ? grant->order : claims::order_by_trace(decision, one.claim.encounter);
-  out.year.bills.push_back({one.id, std::move(order), terms, std::move(decision),
+  out.year.bills.push_back({one.id, std::move(order), terms.of(decision), std::move(decision),
                             std::move(kept.file.standings),
                             grant ? grant->stay_expenses : Accumulators{}});
   out.standing[one.id] = {one.claim.policy, payout->number, decided->decided_at,
@@ -143,8 +143,8 @@ Result<Accumulators> add_policy_bills(const Services& services, const PublicCont
   if (!opened) opened = open_policy_total(services, policy, total);
   if (!opened) return year_lacks_openings();
   TRY(const auto all, all_claims_under(services, policy, {total, *opened}));
-  TRY(const SharedProduct terms, class_terms_of(services, contents, policy));
-  TRY(Accumulators sums, accumulators_on_chain(services, policy, *terms));
+  TRY(BillTerms terms, class_terms_of(services, contents, policy));
+  TRY(Accumulators sums, accumulators_on_chain(services, policy, terms.of_class()));
   std::uint64_t paid = opened->amount;
   for (const claims::ClaimOfStay& one : all) {
     TRY(add_year_bill(services, one, terms, out));
@@ -222,7 +222,7 @@ Result<std::optional<contracts::YearBill>> open_year_bill(const Services& servic
                                                           const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
-  TRY(const SharedProduct terms, class_terms_of(services, contents, claim->policy));
+  TRY(BillTerms terms, class_terms_of(services, contents, claim->policy));
   OpenedYear out;
   TRY(add_year_bill(services, {id, *claim}, terms, out));
   if (out.year.bills.empty()) return std::optional<contracts::YearBill>();

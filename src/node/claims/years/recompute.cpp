@@ -76,8 +76,9 @@ bool is_engine_allowed(const Services& services, const ClaimsDecide& content,
     const auto posted = contracts::content_of<ClaimsDecide>(operation);
     if (!posted || posted->number != content.number) return false;
     const contracts::Rules rules{services.chain.epoch_at(entry.height).protocol_version};
-    out = highest <= contracts::engine_for(rules) &&
-          (!rules.replays_years || !content.settlement || sealed >= 5);
+    // Product and bill choose between the engines that replay years.
+    out = rules.replays_years ? out && (!content.settlement || sealed >= 5)
+                              : highest <= contracts::engine_for(rules);
     return true;
   };
   find_entry(services.chain, {ledger::LogKind::claim, contracts::id_cast<Hash>(content.claim)},

@@ -65,7 +65,7 @@ Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const 
   }
   const auto* const group = product.find_group(liability->group);
   if (!liability->terms.benefit && group != nullptr &&
-      group->scope == contracts::DeductibleScope::policy_year) {
+      group->scope != contracts::DeductibleScope::claim) {
     sums[contracts::group_accumulator(group->id)] += expense;
     if (earlier > 0) {
       if (group->pre_existing_tiers.empty()) {
@@ -82,6 +82,12 @@ Result<OpenedBalance> read_balance(const ApiCall& call, const ChosenPolicy& poli
   TRY(const contracts::Product product,
       terms_of_policy(call.services, call.node.contents, policy.state));
   if (items.empty() || product.liabilities.empty()) return api::bad_body("it has no sums");
+  for (const contracts::Sublimit& one : product.sublimits) {
+    if (one.per != contracts::SublimitPeriod::year || one.follows_from_payouts()) continue;
+    return api::bad_body(
+        "the product has a yearly sublimit that counts bills or has a condition, and sums do not "
+        "tell how much of it is used");
+  }
   std::map<std::uint16_t, std::uint64_t> sums;
   OpenedBalance out{{0, crypto::new_blinding()}, {}};
   for (const v1::SumsInput& item : items) {
