@@ -247,6 +247,7 @@ bool is_debt_final(const PatientAccount& account, const ClaimId& claim) {
 }
 
 PayoutTerms PatientAccount::terms_of(const ClaimId& claim) const {
+  if (money.is_handed_in) return {};
   if (money.is_at_counter || money.versions.back().is_of_other_person) {
     PayoutTerms out =
         money.is_at_counter ? PayoutTerms{.is_at_counter = true} : wrong_person_terms(*this, claim);

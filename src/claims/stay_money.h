@@ -107,6 +107,8 @@ struct StayMoney {
   std::optional<Departure> departure{};
   std::vector<ClaimId> payers{};    ///< all claims, in the order of payers
   std::vector<ClaimId> reopened{};  ///< an earlier payer's decision has taken their lines back
+  /// The patient has paid another hospital, so the reporter takes and hands out no money.
+  bool is_handed_in = false;
 
   /// Whether the claim of this standing payout must be decided again.
   bool is_open(const StayPayout& payout) const;

@@ -98,6 +98,11 @@ constexpr NoticeWords kNoticeWords[] = {
     {NoticeKind::improper_access,
      "您好：经核查，有工作人员违规查阅了您的资料，特此告知。"
      "[您可以携带有效证件到{requests}查询调阅记录、了解处理情况。]\n"},
+    {NoticeKind::invoice_returned,
+     "您好：您通过{}提交的报销票据已被退回。退回原因可在手机端查看，或向该机构查询；"
+     "补正后可以重新提交。\n"
+     "The invoice that you handed in through {} was returned. Your phone or that institution "
+     "shows the reason. You can correct it and hand it in again.\n"},
 };
 static_assert(std::size(kNoticeWords) + 1 == enum_names(NoticeKind{}).size());
 

@@ -37,9 +37,10 @@ enum class NoticeKind : std::uint8_t {
   emergency_access = 17,
   erasure = 18,
   improper_access = 19,
+  invoice_returned = 20,
 };
 constexpr auto enum_names(NoticeKind) {
-  return std::array<std::string_view, 20>{"",
+  return std::array<std::string_view, 21>{"",
                                           "filed",
                                           "released",
                                           "needs_paper",
@@ -58,7 +59,8 @@ constexpr auto enum_names(NoticeKind) {
                                           "key_removed",
                                           "emergency_access",
                                           "erasure",
-                                          "improper_access"};
+                                          "improper_access",
+                                          "invoice_returned"};
 }
 
 /// Places to which a notice refers, in words (service_counters.h). If one is empty, the notice

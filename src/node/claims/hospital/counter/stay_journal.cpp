@@ -58,6 +58,7 @@ bool StayJournal::is_in_question() const {
 }
 
 bool StayJournal::lacks_receipt(const claims::StayMoney& money) const {
+  if (money.is_handed_in) return false;
   if (is_in_question()) return true;
   if (!entries.empty() || money.is_at_counter) return false;
   // The hospital may hold an insurer's credit for the patient.
