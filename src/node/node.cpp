@@ -32,6 +32,7 @@
 #include "node/runtime/base/logging.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/base/version.h"
+#include "node/runtime/mesh/known_formats.h"
 #include "node/runtime/mesh/mesh_transport.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/monitoring/administrator_term.h"
@@ -496,6 +497,7 @@ void Node::State::run() {
                                                     services.reconciler, services.peers});
   mesh->set_connection_handler(
       std::bind_front(&InstitutionParts::on_connection, institution.get()));
+  mesh->set_hello_handler(std::bind_front(on_node_connected, std::cref(services)));
   replica->start(*mesh);
   mesh->start(std::bind_front(&Peers::on_message, &services.peers));
   monitor->set_directory_confirmed(!is_unconfirmed);

@@ -30,6 +30,16 @@ TEST_CASE("provider codes are national ones", "[config]") {
   require_refused(kLeast + "provider_codes = ['First Hospital']", "national codes");
 }
 
+TEST_CASE("a hospital states only its own facts for all bills", "[config]") {
+  using contracts::BillFact;
+  CHECK(parse(kLeast)->bill_facts.empty());
+  CHECK(parse(kLeast + "bill_facts = {away = 'no', hospital_grade = '3'}")->bill_facts ==
+        contracts::FactValues{{BillFact::hospital_grade, 3}, {BillFact::away, 0}});
+  require_refused(kLeast + "bill_facts = {settled = 'yes'}", "hospital_grade, away or both");
+  require_refused(kLeast + "bill_facts = {hospital_grade = 3}", "as in {hospital_grade");
+  require_refused(kLeast + "bill_facts = {hospital_grade = '4'}", "none");
+}
+
 TEST_CASE("access logs come by syslog and from programs", "[config]") {
   const auto config = parse(kLeast +
                             "access_syslog = ['127.0.0.1:6514', 'senders.pem']\n"

@@ -50,9 +50,9 @@ inline std::vector<InstitutionId> insurers_called(const Services& services,
   const std::string wanted = normalized(text);
   std::vector<InstitutionId> out;
   for (const ledger::Institution& one : services.members().institutions()) {
+    if (!std::ranges::contains(one.kinds, ledger::InstitutionKind::insurer)) continue;
     if (wanted == normalized(one.id.hex())) return {one.id};
-    const bool is_insurer = std::ranges::count(one.kinds, ledger::InstitutionKind::insurer) > 0;
-    if (is_insurer && wanted == normalized(one.name)) out.push_back(one.id);
+    if (wanted == normalized(one.name)) out.push_back(one.id);
   }
   return out;
 }

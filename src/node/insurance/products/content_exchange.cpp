@@ -6,6 +6,7 @@
 
 #include "core/clock.h"
 #include "node/claims/common/claim_messages.h"
+#include "node/runtime/mesh/known_formats.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/submit/readiness.h"
 
@@ -48,7 +49,9 @@ void ContentExchange::want_all() {
   stored_bytes_.clear();
   ledger::for_each_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
     const auto product = decode<contracts::ProductState>(row.value);
-    if (product) want(product->content, product->insurer);
+    if (!product) return;
+    want(product->content, product->insurer);
+    note_product(product->content);
   });
   ledger::for_each_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
     const auto catalog = decode<contracts::CatalogState>(row.value);
@@ -94,7 +97,23 @@ void ContentExchange::want_again(const Hash& content) {
 void ContentExchange::on_product(const contracts::ProductRegistered& event) {
   const auto product =
       contracts::find_product(services_.state(), event.product, event.product_version);
-  if (product) want(product->content, event.insurer);
+  if (!product) return;
+  want(product->content, event.insurer);
+  note_product(product->content);
+}
+
+void ContentExchange::note_product(const Hash& content) {
+  if (content.is_zero()) return;
+  const auto terms = contents_.product(content);
+  if (contents_.contains(content)) {
+    unread_products_.erase(content);
+  } else {
+    unread_products_.insert(content);
+  }
+  const auto otherwise =
+      unread_products_.empty() ? ChainProducts::below_format_4 : ChainProducts::not_all_here;
+  keep_chain_products(services_,
+                      terms && terms->needs_format_4() ? ChainProducts::of_format_4 : otherwise);
 }
 
 void ContentExchange::on_catalog(const contracts::CatalogPublished& event) {
@@ -148,6 +167,7 @@ Result<void> ContentExchange::store(BytesView bytes, std::uintmax_t& sum) {
 }
 
 Next ContentExchange::ask(const Hash& content) {
+  if (unread_products_.contains(content)) note_product(content);
   const auto found = wanted_.find(content);
   if (found == wanted_.end()) return Next::done();
   if (contents_.size_of(content) > 0) {

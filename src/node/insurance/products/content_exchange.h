@@ -10,6 +10,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -38,6 +39,8 @@ class ContentExchange {
   Next report_missing();
   std::optional<std::string> missing_text(TimeMs now) const;
   void want(const Hash& content, const InstitutionId& publisher, bool is_file = false);
+  /// Finds out whether reporters write format 4 (known_formats.h).
+  void note_product(const Hash& content);
   bool is_only_file(const Hash& content) const;
   /// For a content that was here before: each node may have it.
   void want_again(const Hash& content);
@@ -67,6 +70,7 @@ class ContentExchange {
   const Report report_;
   std::optional<std::string> reported_;
   std::map<Hash, Wanted> wanted_;
+  std::set<Hash> unread_products_;
   /// For each content of the chain: whether it is named only as a public file.
   std::map<Hash, bool> is_only_file_;
   /// By publisher, and true for its public files.

@@ -182,6 +182,24 @@ Setter provider_codes(std::vector<std::string>& out) {
   };
 }
 
+/// Only facts of the hospital itself. The others differ from patient to patient.
+Setter facts_of_hospital(contracts::FactValues& out) {
+  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
+    constexpr const char* kForm =
+        R"(must state hospital_grade, away or both, as in {hospital_grade = "3", away = "no"})";
+    if (!node.is_table()) return bad(key, kForm);
+    for (const auto& [name, value] : *node.as_table()) {
+      const auto words = value.value_exact<std::string>();
+      if (!words || (name.str() != "hospital_grade" && name.str() != "away"))
+        return bad(key, kForm);
+      const auto fact = contracts::read_stated_fact(name.str(), *words);
+      if (!fact) return bad(key, fact.error().context);
+      contracts::set_fact(out, *fact);
+    }
+    return ok();
+  };
+}
+
 /// A program's absolute path and its arguments.
 Setter command(std::vector<std::string>& out) {
   return [&out](std::string_view key, const toml::node& node) -> Result<void> {
@@ -310,6 +328,8 @@ std::map<std::string, Setter, std::less<>> setters_of(Config& config,
       {"lab_folder", path(config.lab_folder, directory)},
       {"lab_budget", hundredths(config.lab_budget_hundredths, 1000)},
       {"region_office", true_or_false(config.region_office)},
+      {"invoice_office", text(config.invoice_office)},
+      {"bill_facts", facts_of_hospital(config.bill_facts)},
       {"notice_program", command(config.notice_program)},
       {"notice_program_limit", span(config.notice_program_limit_ms)},
       {"payment_program", command(config.payment_program)},

@@ -224,6 +224,7 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
   out.judge_hello = std::bind_front(&MeshTransport::judge, this);
   out.on_connected = [this](net::PeerIndex peer, const net::Hello& hello) {
     refusals_.on_connected(peer);
+    on_hello_((*known())[peer].institution, hello.node);
     on_connection_((*known())[peer].institution);
     replica_.on_peer_epoch(peer, hello.last_vote.epoch);
     // The reason stays: two connections of a peer can both be judged before either is made.

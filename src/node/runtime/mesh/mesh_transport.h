@@ -53,6 +53,9 @@ class MeshTransport final : public Transport {
   void set_connection_handler(std::function<void(const InstitutionId&)> handler) {
     on_connection_ = std::move(handler);
   }
+  using OnHello = std::function<void(const InstitutionId&, const PublicKey& node)>;
+  /// Gets each node that connects, before its first message. Call before start().
+  void set_hello_handler(OnHello handler) { on_hello_ = std::move(handler); }
   void stop();
   std::uint16_t bound_port() const { return mesh_->bound_port(); }
 
@@ -132,6 +135,7 @@ class MeshTransport final : public Transport {
   std::map<ReplicaId, std::string> judged_;  // why the newest HELLO of a peer is ignored
   OnInstitutionMessage on_message_;          // set before the mesh receives anything
   std::function<void(const InstitutionId&)> on_connection_ = [](const InstitutionId&) {};
+  OnHello on_hello_ = [](const InstitutionId&, const PublicKey&) {};
   OnNodeMessage on_node_message_;  // the same; may be empty
   std::atomic<std::uint64_t> next_long_message_{0};
   std::unique_ptr<net::PeerMesh> mesh_;

@@ -1,5 +1,6 @@
 #include "node/runtime/mesh/presence.h"
 
+#include "node/runtime/mesh/known_formats.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/submit/readiness.h"
 
@@ -19,8 +20,10 @@ Presence::Presence(const Services& services)
   services.peers.listen<ReadinessQuestion>(
       any_institution, [&services](const InstitutionId& from, const ReadinessQuestion&) {
         services.send(from, encode(KnownRules{{}, crypto::kProtocolVersionMax}));
+        announce_formats(services, from);
         services.readiness.on_question(from);
       });
+  listen_for_formats(services);
   const auto on_answer = [&services](const InstitutionId& from, const auto& answer) {
     services.readiness.on_answer(from, encode(answer), services.clock());
   };
