@@ -11,11 +11,12 @@ import json
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from pathlib import Path
 from typing import Iterator
 
 from support import settlement_histories, settlement_properties, settlement_regions
-from support.settlement_files import ROOT, BadFile, Case, Played, differences, random_histories, read_cases
+from support.settlement_files import ROOT, BadFile, Case, Played, cases_of_format_4, differences, random_histories, read_cases
 from support.settlement_network import PROGRAMS
 
 ENGINE = "baolian_engine_cases"
@@ -52,7 +53,10 @@ def chosen_cases(options: argparse.Namespace, scratch: Path) -> list[Case]:
         subprocess.run([sys.executable, ROOT / "tests/settlement/random_years.py", "--years", str(options.years), "--seed", str(options.seed),
                         "--output", scratch], check=True)
         files.append(scratch / "years.json")
-    cases = selected(read_cases(files) + random_histories([*range(options.seed, options.seed + options.histories), *options.seeds], scratch), options.only)
+    cases = read_cases(files) + random_histories([*range(options.seed, options.seed + options.histories), *options.seeds], scratch)
+    if options.terms:
+        cases += cases_of_format_4(range(options.seed, options.seed + options.terms), scratch)
+    cases = selected(cases, options.only)
     if not cases:
         raise BadFile("the files have no case")
     old = next((case for case in cases if not case.is_history), None)
@@ -88,6 +92,9 @@ def play(options: argparse.Namespace, scratch: Path) -> int:
         right += not found
         for line in found or ([] if options.quiet else ["ok"]):
             print(f"{case.name} {line}", flush=True)
+    if options.terms:
+        hits = sum((case.hits for case in cases), Counter[str]())
+        print("".join(f"{count:7} {name}\n" for name, count in hits.most_common()), end="")
     print(f"{right} of {len(cases)} cases are right")
     return 0 if right == len(cases) else 1
 
@@ -100,6 +107,7 @@ def main() -> int:
     parser.add_argument("--only", metavar="NAME", nargs="+", default=[], help="names of cases; * stands for any text")
     parser.add_argument("--years", metavar="N", type=int, default=0, help="also play so many random years of the second calculator")
     parser.add_argument("--histories", metavar="N", type=int, default=0, help="version 4: also play so many random histories")
+    parser.add_argument("--terms", metavar="N", type=int, default=0, help="product format 4: also play the worked cases and so many random years")
     parser.add_argument("--seeds", metavar="S", nargs="+", type=int, default=[], help="version 4: also play the histories of these seeds")
     parser.add_argument("--orders", metavar="N", type=int, default=0, help="version 4: play each case in N shuffled orders, without rests and with kills")
     parser.add_argument("--seed", type=int, default=1, help="of the first random year or history (default: %(default)s)")
@@ -110,8 +118,10 @@ def main() -> int:
     parser.add_argument("--quiet", action="store_true", help="print only the cases that are wrong")
     parser.add_argument("--skip-missing", action="store_true", help=f"end with {SKIPPED} if a case file does not exist")
     options = parser.parse_args()
-    if not options.cases and not options.seeds and options.years < 1 and options.histories < 1:
-        parser.error("name case files with --cases, or a number of --years or --histories")
+    if not options.cases and not options.seeds and options.years < 1 and options.histories < 1 and options.terms < 1:
+        parser.error("name case files with --cases, or a number of --years, --histories or --terms")
+    if options.terms and not options.engine:
+        parser.error("--terms plays only with --engine")
     if options.region and (options.engine or options.orders or options.histories or options.seeds):
         parser.error("--region plays case files on real nodes; leave out --engine, --orders, --histories and --seeds")
     if options.skip_missing and (missing := [str(path) for path in options.cases if not path.exists()]):

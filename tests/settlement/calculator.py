@@ -9,7 +9,7 @@ import argparse
 import json
 import sys
 from collections import defaultdict
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from fractions import Fraction
 from functools import cache
@@ -18,6 +18,7 @@ from typing import Any, Callable, NamedTuple
 
 Json = dict[str, Any]
 INPATIENT = "inpatient_discharge"
+VISIT = "outpatient"
 NO_LIABILITY = 0
 OTHER_DAYS = -1  # in place of a liability: the items of days without cover
 BEFORE, COVERED, AFTER = PERIODS = range(3)
@@ -76,7 +77,7 @@ class Liability:
     not_covered: tuple[tuple[str, str], ...]
 
     def takes(self, item: Item, kind: str) -> bool:
-        if self.reports is not None and kind not in self.reports:
+        if kind == VISIT if self.reports is None else kind not in self.reports:
             return False
         if self.base != "whole_bill" and item.outside != (self.base == "outside_catalogue"):
             return False
@@ -129,6 +130,7 @@ class Invoice:
     public: int
     items: tuple[Item, ...]
     open: int
+    is_basic: bool  # basic insurance paid `public`
 
 
 @dataclass(frozen=True, eq=False)
@@ -138,6 +140,9 @@ class Bill:
     first_day: str
     last_day: str
     invoices: tuple[Invoice, ...]
+    person: str
+    facts: dict[str, str]  # as stated
+    is_pre_existing: bool
 
     @property
     def open(self) -> int:
@@ -150,8 +155,8 @@ def read_bill(step: Json, kind: str) -> Bill:
         items = tuple(Item(item["class"] == "C", fen(item["amount"]), normal_code(item.get("code", "")), item.get("day", step["to"]))
                       for item in entry["items"])
         public = fen(entry["public"])
-        invoices.append(Invoice(entry["number"], public, items, sum(item.amount for item in items) - public))
-    return Bill(step.get("kind", kind), step["from"], step["to"], tuple(invoices))
+        invoices.append(Invoice(entry["number"], public, items, sum(item.amount for item in items) - public, not entry.get("aid")))
+    return Bill(step.get("kind", kind), step["from"], step["to"], tuple(invoices), step.get("person", ""), step.get("facts", {}), step.get("pre_existing", False))
 
 
 @dataclass(eq=False)
@@ -295,12 +300,15 @@ def deduct_payer(parts: list[Part], amount: int, place: int, of_other_days: list
         part.liability != NO_LIABILITY, part.liability, part.outside, part.earlier))
 
 
-def invoice_expenses(claim: Claim, invoice: Invoice, earlier: list[Claim]) -> dict[int, int]:
-    """What public funds and earlier payers leave of the items of each liability."""
+def invoice_expenses(claim: Claim, invoice: Invoice, earlier: list[Claim], excess: dict[int, int] | None = None) -> dict[int, int]:
+    """What public funds and earlier payers leave of the items of each liability. `excess`, by the position of an item, belongs to none."""
     policy, bill = claim.policy, claim.stay.bill
     everything = [Part(item.amount, item.outside, policy.liability_of(bill, item, claim.ruling), policy.period_of(item),
                        tuple(other.policy.liability_of(bill, item, other.ruling) != NO_LIABILITY for other in earlier))
                   for item in invoice.items]
+    for position, amount in (excess or {}).items():
+        everything[position].amount -= amount
+        everything.append(replace(everything[position], amount=amount, liability=NO_LIABILITY))
     parts = [part for part in everything if part.amount > 0]
     for part in everything:
         if part.amount < 0:

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import json
 import sys
+from collections import Counter
 from dataclasses import dataclass, field
 from datetime import date
 from itertools import zip_longest
@@ -12,19 +13,22 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / "tests" / "settlement"))
-from calculator import INPATIENT, fen, text  # noqa: E402
-from grants import current, grants, years_of  # noqa: E402
+from calculator import INPATIENT, VISIT, fen, text  # noqa: E402
+from grants import Calculation, current, years_of  # noqa: E402
 from histories import History, products as history_products, shuffled  # noqa: E402
 from random_years import fixed_products, open_amount  # noqa: E402
+from terms_cases import worked_cases  # noqa: E402
+from terms_years import TermsYear, products as terms_products  # noqa: E402
 
 __all__ = ["ROOT", "BadFile", "Case", "Json", "Played", "differences", "fen", "fixed_products", "open_amount", "read_cases", "text", "years_of"]
 
 Json = dict[str, Any]
 SHARED_PRODUCTS = ROOT.parent / "shared/data/settlement/products"
+BY_CLAIM = ("granted", "waiting")  # the totals that are the same in every order
 AMOUNTS = ("pays", "difference", "kept", "patient_pays")
-STEPS_OF_STAYS = ("report", "amend", "decide", "leave", "money_back")
+STEPS_OF_STAYS = ("report", "amend", "decide", "leave", "money_back", "enter")
 STEPS_OF_HISTORIES = ("consent", "enrol", "end", "stop", "start")
-KINDS = (INPATIENT, "special_outpatient", "therapy_course", "pharmacy_sale")
+KINDS = (INPATIENT, VISIT, "special_outpatient", "therapy_course", "pharmacy_sale")
 
 
 class BadFile(Exception):
@@ -39,18 +43,23 @@ class Case:
     steps: list[Json]
     totals: Json
     is_rushed: bool = False  # a step can come before the nodes are at rest
+    hits: Counter[str] = field(default_factory=Counter)  # of the calculator
 
     @property
     def is_history(self) -> bool:
         return "granted" in self.totals
 
+    def calculation(self, done: int) -> Calculation:
+        """After so many steps."""
+        return Calculation(*current(self.policies, self.steps, done))
+
     def grants(self, done: int) -> dict[str, int]:
-        """By the calculator, after so many steps."""
-        return grants(*current(self.policies, self.steps, done))
+        return self.calculation(done).granted
 
     def in_order(self, number: int) -> Case:
         name = f"{self.name}/{number}"
-        return Case(name, self.policies, shuffled(self.steps, Random(name)), {"granted": self.totals["granted"]}, is_rushed=True)
+        totals = {part: sums for part, sums in self.totals.items() if part in BY_CLAIM}
+        return Case(name, self.policies, shuffled(self.steps, Random(name)), totals, True, self.hits)
 
 
 @dataclass
@@ -96,7 +105,7 @@ def complete_step(step: Json, policies: Json, reports: dict[str, Json], is_histo
     need((step["stay"] in reports) != (step["do"] == "report"), f"stay {step['stay']} must be reported first, and once")
     if step["do"] in ("report", "amend"):
         complete_bill(step, reports.setdefault(step["stay"], step))
-    elif step["do"] != "leave":
+    elif step["do"] not in ("leave", "enter"):
         need(step["policy"] in policies, f"there is no policy {step['policy']}")
     for entry in step.get("result") or []:
         for name in AMOUNTS:
@@ -121,8 +130,8 @@ def read_case(raw: Json, folders: list[Path], products: dict[str, str]) -> Case:
             complete_step(step, raw["policies"], reports, "granted" in raw.get("totals", {}))
         place = "totals"
         stated = dict(raw.get("totals", {}))
-        if "granted" in stated:
-            stated["granted"] = {f"{policy} {stay}": amount for policy, stays in stated["granted"].items() for stay, amount in stays.items()}
+        for part in BY_CLAIM if "granted" in stated else ():
+            stated[part] = {f"{policy} {stay}": amount for policy, stays in stated.get(part, {}).items() for stay, amount in stays.items()}
         totals = {part: {key: fen(amount) for key, amount in sums.items()} for part, sums in stated.items()}
         return Case(str(raw["id"]), raw["policies"], raw["steps"], totals)
     except (KeyError, ValueError, TypeError, AttributeError) as error:
@@ -147,25 +156,37 @@ def read_cases(files: list[Path]) -> list[Case]:
     return cases
 
 
-def write_products(folder: Path) -> dict[str, Json]:
-    """Those of the random histories."""
-    terms = history_products()
+def write_products(folder: Path, terms: dict[str, Json] | None = None) -> dict[str, Json]:
+    """By default those of the random histories."""
+    terms = terms or history_products()
     for name, one in terms.items():
         (folder / f"{name}.json").write_text(json.dumps(one), encoding="utf-8")
     return terms
 
 
 def calculated(raw: Json, folder: Path) -> Case:
-    """A history with the grants of the calculator."""
+    """A history with the grants of the calculator. If the history states its own, they must be equal."""
     files = {one["product"]: f"{folder}/{one['product']}.json" for one in raw["policies"].values()}
-    case = read_case(raw | {"totals": {"granted": {}}}, [], files)
-    case.totals["granted"] = case.grants(len(case.steps))
+    case = read_case({"totals": {"granted": {}}} | raw, [], files)
+    result = case.calculation(len(case.steps))
+    totals = case.totals | {"granted": result.granted, "waiting": result.waiting}
+    if "totals" in raw and (wrong := differences(case, Played(totals=totals))):
+        raise BadFile(f"the calculator fails {case.name}: {'; '.join(wrong)}")
+    case.totals, case.hits = totals, result.hits
     return case
 
 
 def random_histories(seeds: list[int], folder: Path) -> list[Case]:
     terms = write_products(folder)
     return [calculated(History(seed, terms).make(), folder) for seed in seeds]
+
+
+def cases_of_format_4(seeds: range, folder: Path) -> list[Case]:
+    """The worked cases, and random years."""
+    products, worked = worked_cases()
+    write_products(folder, products)
+    terms = write_products(folder, terms_products())
+    return [calculated(raw, folder) for raw in [*worked, *(TermsYear(seed, terms).make() for seed in seeds)]]
 
 
 def shown(value: object) -> str:
