@@ -12,12 +12,16 @@ add_test(NAME payouts_histories COMMAND ${play} --engine --quiet --histories 150
 # Rare histories: a receipt is lowered while an insurer is stopped.
 add_test(NAME payouts_receipts COMMAND ${play} --engine --quiet --seeds 3540 6863 7056 8085 9354 10296 16034 17648 18613 18623)
 add_test(NAME payouts_orders COMMAND ${play} --engine --quiet --histories 400 --orders 3)
+# Product format 4.
+add_test(NAME payouts_terms COMMAND ${play} --engine --quiet --terms 2000)
+add_test(NAME payouts_terms_orders COMMAND ${play} --engine --quiet --terms 200 --seed 2001 --orders 2)
 add_test(NAME e2e_payouts_cases COMMAND ${play} --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json
          --only late-1 year-4 receipt-1 cover-3 cover-4)
 add_test(NAME e2e_payouts_region COMMAND ${play} --region --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json
          --only late-1 year-4 receipt-1)
 add_test(NAME e2e_payouts_orders COMMAND ${play} --seed 31 --histories 2 --orders 2)
 set_tests_properties(settlement_engine settlement_years
-                     payouts_cases payouts_histories payouts_receipts payouts_orders e2e_payouts_cases e2e_payouts_orders e2e_payouts_region
+                     payouts_cases payouts_histories payouts_receipts payouts_orders payouts_terms payouts_terms_orders
+                     e2e_payouts_cases e2e_payouts_orders e2e_payouts_region
                      PROPERTIES LABELS script TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 set_tests_properties(e2e_payouts_cases e2e_payouts_orders e2e_payouts_region PROPERTIES LABELS e2e COST 100)

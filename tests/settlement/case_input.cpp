@@ -36,7 +36,8 @@ void add_invoice(ClaimPayload& bill, const json& one) {
   Invoice& invoice = bill.invoices.emplace_back();
   invoice.number = one.at("number");
   invoice.total = total;
-  invoice.basic_pool = amount_of(one.at("public"));
+  invoice.basic_pool = 0;
+  (one.value("aid", false) ? invoice.aid : invoice.basic_pool) = amount_of(one.at("public"));
 }
 
 }  // namespace
@@ -58,11 +59,23 @@ const Product& product_of(const std::string& path) {
   return known.at(path);
 }
 
+FactValues read_facts(const json& step) {
+  FactValues out;
+  const json facts = step.value("facts", json::object());
+  for (const auto& [name, value] : facts.items())
+    set_fact(out, need(read_stated_fact(name, value.get<std::string>())));
+  return out;
+}
+
 ClaimPayload read_bill(const json& step) {
   ClaimPayload out;
   out.admitted_day = day_of(step.at("from"));
   out.discharged_day = day_of(step.at("to"));
-  out.details.kind = enum_from_name<ReportKind>(step.at("kind").get<std::string>()).value();
+  const BillKind kind = enum_from_name<BillKind>(step.at("kind").get<std::string>()).value();
+  const bool is_visit = kind == BillKind::outpatient;
+  out.details.kind = is_visit ? ReportKind::special_outpatient : static_cast<ReportKind>(kind);
+  if (is_visit || step.contains("facts")) out.context = BillContext{read_facts(step), is_visit};
+  if (step.value("pre_existing", false)) out.diagnoses.emplace_back().code = "C50.900";
   for (const json& invoice : step.at("invoices")) add_invoice(out, invoice);
   return out;
 }

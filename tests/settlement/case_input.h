@@ -19,6 +19,7 @@ T need(Result<T> value) {
 std::uint64_t amount_of(const std::string& text);
 std::uint32_t day_of(const std::string& text);
 const contracts::Product& product_of(const std::string& path);
+contracts::FactValues read_facts(const nlohmann::json& step);
 contracts::ClaimPayload read_bill(const nlohmann::json& step);
 claims::BillVersion version_of(const contracts::ClaimPayload& bill, std::size_t number);
 

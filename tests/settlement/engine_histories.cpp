@@ -12,7 +12,9 @@
 #include "claims/cover_years.h"
 #include "claims/decision_sums.h"
 #include "claims/patient_account.h"
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/policy_year.h"
+#include "contracts/adjudication/terms.h"
 #include "crypto/hash.h"
 
 namespace baolian::cases {
@@ -30,11 +32,62 @@ Id id_named(const std::string& name) {
 
 std::int64_t signed_fen(std::uint64_t amount) { return static_cast<std::int64_t>(amount); }
 
+/// Decides as the adjusters do who know `known`. They enter only the facts that the engine asks for.
+Decision decide_with_facts(DecisionInput& input, const FactValues& known) {
+  Decision out = decide(input);
+  std::vector<FactValues> choices = fact_choices(input);
+  if (choices.empty() != (out.outcome == Outcome::payable)) {
+    throw std::runtime_error("a bill needs a paper or a ruling, or has needless choices of facts");
+  }
+  if (choices.empty() || known.empty()) return out;
+  std::erase_if(choices, [&](const FactValues& one) { return !std::ranges::includes(known, one); });
+  if (choices.size() != 1) throw std::runtime_error("not exactly one choice has the true facts");
+  input.ruling = Ruling{ReviewDecision::accept, "entered", {.facts = choices.front()}};
+  need(check_ruling(input));
+  return decide(input);
+}
+
+/// The replay and an auditor must get the same from what the decision states. So must engine 6 in
+/// place of engine 5.
+void check_recomputations(DecisionInput input, const YearBill& bill) {
+  const Decision& decided = bill.decision;
+  const Decision replayed =
+      need(pay_expenses(*bill.product, input.engine, input.accumulators, bill.invoices,
+                        expense_lines(decided), bill.stay_expenses));
+  if (!std::ranges::equal(replayed.lines, decided.lines, {}, &DecisionLine::paid,
+                          &DecisionLine::paid)) {
+    throw std::runtime_error("the replay gives other lines than the decision");
+  }
+  input.accumulators = decided.before;
+  input.settlement.year.reset();
+  input.settlement.others_balance = decided.others_balance();
+  if (encode(decide(input)) != encode(decided)) throw std::runtime_error("an audit fails");
+  if (input.engine == kEngineVersionMax) return;
+  ClaimPayload newer = input.payload;
+  newer.context.emplace();
+  Decision again = decide({input.product,
+                           input.policy,
+                           input.accumulators,
+                           newer,
+                           {},
+                           input.invoices,
+                           nullptr,
+                           {},
+                           engine_for(input.product, newer),
+                           input.settlement});
+  if (std::exchange(again.engine, decided.engine) != kEngineVersionMax || again != decided) {
+    throw std::runtime_error("engine 6 differs from engine 5");
+  }
+}
+
 struct Cover {
   std::string name;
   std::string insurer;
   std::string file;
   std::shared_ptr<const Product> product;
+  std::string person;
+  std::string family;  ///< empty: none
+  TermFacts terms{};
   claims::CoverPeriod period{};
   bool is_enrolled = true;
   bool has_consent = true;
@@ -42,7 +95,12 @@ struct Cover {
   PolicyFacts facts() const { return {period.policy.from_day, period.policy.to_day, 0}; }
   auto place() const { return std::tie(product->payer_rank, period.policy.from_day, name); }
   bool has_product_of(const Cover& other) const {
-    return insurer == other.insurer && file == other.file;
+    return insurer == other.insurer && file == other.file && person == other.person;
+  }
+  bool is_relative_of(const Cover& other) const {
+    return insurer == other.insurer && file == other.file && person != other.person &&
+           !family.empty() && family == other.family &&
+           period.agreed_last_day == other.period.agreed_last_day;
   }
 };
 
@@ -51,6 +109,8 @@ struct FiledClaim;
 struct ReportedStay {
   std::string name;
   std::string hospital;
+  std::string person;
+  FactValues entered;  ///< what adjusters have found out
   ClaimPayload bill;
   BillOrder order;
   std::vector<FiledClaim*> payers;  ///< in their order
@@ -67,6 +127,7 @@ struct FiledClaim {
   ReportedStay& stay;
   std::optional<YearBill> standing{};
   bool has_new_cover = false;
+  bool lacks_fact = false;
 
   bool is_open() const { return !standing || stay.money.is_open(*stay.money.standing(id)); }
   bool has_new_bill() const {
@@ -79,8 +140,13 @@ class History {
   explicit History(const json& history)
       : random_(seed_of(history.at("name"))), is_rushed_(history.at("rushed")) {
     for (const auto& [name, one] : history.at("policies").items()) {
-      Cover cover{name, one.at("insurer"), one.at("file"),
-                  std::make_shared<const Product>(product_of(one.at("file")))};
+      Cover cover{name,
+                  one.at("insurer"),
+                  one.at("file"),
+                  std::make_shared<const Product>(product_of(one.at("file"))),
+                  one.value("person", ""),
+                  one.value("family", "")};
+      cover.terms.premium_class = one.value<std::uint8_t>("class", 0);
       cover.period.id = id_named<PolicyId>(name);
       cover.period.policy.phase = PolicyPhase::active;
       cover.period.policy.from_day = day_of(one.at("from"));
@@ -114,7 +180,10 @@ class History {
     std::map<std::string, std::uint64_t> granted;
     std::map<std::string, std::uint64_t> paid;
     std::map<std::string, std::uint64_t> overpaid;
+    std::map<std::string, std::uint64_t> waiting;
     for (const FiledClaim& claim : claims_) {
+      if (claim.lacks_fact)
+        waiting[claim.cover.name + ' ' + claim.stay.name] = claim.stay.money.versions.back().total;
       if (!claim.standing) continue;
       granted[claim.cover.name + ' ' + claim.stay.name] = claim.standing->decision.granted();
       paid[claim.cover.name] += claim.standing->decision.payable;
@@ -123,11 +192,8 @@ class History {
       if (policies_of_year(cover).at(0) != cover.period.id) continue;
       overpaid[name] = need(replay(*year_of(cover))).overpayment();
     }
-    return {{"granted", granted},
-            {"overpayments", overpaid},
-            {"policies", paid},
-            {"bank", bank_},
-            {"accounts", accounts_}};
+    return {{"granted", granted}, {"waiting", waiting}, {"overpayments", overpaid},
+            {"policies", paid},   {"bank", bank_},      {"accounts", accounts_}};
   }
 
  private:
@@ -153,6 +219,7 @@ class History {
 
   void take(const std::string& action, const json& step) {
     if (action == "report" || action == "amend") return add_bill(stays_[step.at("stay")], step);
+    if (action == "enter") return enter(stays_.at(step.at("stay")), read_facts(step));
     if (action == "leave") return leave(stays_.at(step.at("stay")), step);
     if (action == "money_back") return money_back(stays_.at(step.at("stay")), step);
     if (action != "stop" && action != "start") return change_cover(action, step);
@@ -173,10 +240,17 @@ class History {
     for (FiledClaim& claim : claims_) claim.has_new_cover |= claim.cover.has_product_of(cover);
   }
 
+  static void enter(ReportedStay& stay, FactValues facts) {
+    stay.entered = std::move(facts);
+    for (FiledClaim* claim : stay.payers) claim->lacks_fact = false;
+  }
+
   static void add_bill(ReportedStay& stay, const json& step) {
     claims::StayMoney& money = stay.money;
     stay.name = step.at("stay");
+    stay.person = step.value("person", "");
     stay.bill = read_bill(step);
+    for (FiledClaim* claim : stay.payers) claim->lacks_fact = false;
     stay.order = order_of(stay.bill, id_named<EncounterId>(stay.name));
     claims::BillVersion version = version_of(stay.bill, money.versions.size() + 1);
     if (money.versions.empty()) {
@@ -225,8 +299,8 @@ class History {
     if (stopped_.contains(stay.hospital) || stay.bill.invoices.empty()) return;
     for (const auto& [name, cover] : covers_) {
       const PolicyFacts days = cover.facts();
-      if (!cover.is_enrolled || !cover.has_consent || days.to_day < stay.bill.admitted_day ||
-          days.from_day > stay.bill.discharged_day)
+      if (!cover.is_enrolled || !cover.has_consent || cover.person != stay.person ||
+          days.to_day < stay.bill.admitted_day || days.from_day > stay.bill.discharged_day)
         continue;
       const auto id = id_named<ClaimId>(name + '\n' + stay.name);
       if (std::ranges::count(stay.money.payers, id) > 0) continue;
@@ -252,10 +326,15 @@ class History {
   std::shared_ptr<const PolicyYear> year_of(const Cover& cover) const {
     const std::vector<PolicyId> policies = policies_of_year(cover);
     auto out = std::make_shared<PolicyYear>();
+    PolicyYear relatives;
     for (const FiledClaim& claim : claims_) {
       if (claim.standing && std::ranges::count(policies, claim.cover.period.id) > 0)
         out->bills.push_back(*claim.standing);
+      if (claim.standing && claim.cover.is_relative_of(cover) &&
+          cover.product->has_family_deductible())
+        relatives.bills.push_back(*claim.standing);
     }
+    out->family = family_expenses(*cover.product, relatives);
     return out;
   }
 
@@ -287,7 +366,8 @@ class History {
     return out;
   }
 
-  YearBill decide_bill(const FiledClaim& claim, CauseKind cause) const {
+  /// nullopt: the claim waits for a fact.
+  std::optional<YearBill> decide_bill(const FiledClaim& claim, CauseKind cause) const {
     const Cover& cover = claim.cover;
     const ReportedStay& stay = claim.stay;
     DecisionInput input{*cover.product,
@@ -298,11 +378,13 @@ class History {
                         {},
                         nullptr,
                         {},
-                        5,
+                        engine_for(*cover.product, stay.bill),
                         facts_for(claim, cause, year_of(cover))};
     SettlementFacts& facts = input.settlement;
     input.accumulators =
         need(sums_before_bill(*facts.year, claim.id, stay.order, input.policy.from_day));
+    facts.terms = cover.terms;
+    if (!stay.bill.diagnoses.empty()) facts.terms.is_pre_existing = true;
     facts.terms.unbroken_from_day = unbroken_from(cover);
     facts.grant->has_other_cover =
         claims::has_other_cover(periods_of(cover), cover.period.id, stay.bill.discharged_day);
@@ -313,17 +395,19 @@ class History {
       if (other->is_open()) continue;
       const std::vector<std::uint64_t>& grants = other->standing->decision.invoice_payouts;
       for (std::size_t i = 0; i < grants.size(); ++i) input.invoices[i].balance -= grants[i];
-      facts.earlier.push_back({{}, other->cover.facts(), grants, *other->cover.product});
+      facts.earlier.push_back(
+          {{}, other->cover.facts(), grants, *other->cover.product, other->cover.terms});
       if (other->cover.has_product_of(cover))
         facts.grant->stay_expenses = stay_expenses_after(*other->standing);
     }
-    Decision decision = decide(input);
-    if (decision.outcome != Outcome::payable) {
-      throw std::runtime_error(cover.name + " needs an adjuster or a paper for " + stay.name);
-    }
-    return {claim.id,       stay.order,
-            cover.product,  std::move(decision),
-            input.invoices, facts.grant->stay_expenses};
+    Decision decision = decide_with_facts(input, stay.entered);
+    if (decision.outcome != Outcome::payable) return std::nullopt;
+    auto product = std::make_shared<const Product>(product_of_decision(*cover.product, decision));
+    YearBill out{claim.id,           stay.order,
+                 std::move(product), std::move(decision),
+                 input.invoices,     facts.grant->stay_expenses};
+    check_recomputations(input, out);
+    return out;
   }
 
   /// The hospital must be willing to countersign.
@@ -370,21 +454,23 @@ class History {
   }
 
   void decide_open(FiledClaim& claim) {
-    post(claim, decide_bill(claim, claim.has_new_bill() ? CauseKind::bill : CauseKind::payer));
+    auto decided = decide_bill(claim, claim.has_new_bill() ? CauseKind::bill : CauseKind::payer);
+    claim.lacks_fact = !decided;
+    if (decided) post(claim, *std::move(decided));
   }
 
   bool decide_again(FiledClaim& claim, const std::shared_ptr<const PolicyYear>& year,
                     const YearReplay& replayed) {
     const Decision& standing = claim.standing->decision;
     if (std::exchange(claim.has_new_cover, false)) {
-      YearBill decided = decide_bill(claim, CauseKind::cover);
+      YearBill decided = decide_bill(claim, CauseKind::cover).value();
       if (decided.decision.lines != standing.lines) {
         post(claim, std::move(decided));
         return true;
       }
     }
     if (has_other_grant(*claim.standing, replayed)) {
-      post(claim, decide_bill(claim, CauseKind::year));
+      post(claim, decide_bill(claim, CauseKind::year).value());
       return true;
     }
     return standing.payable != standing.granted() &&
@@ -392,7 +478,8 @@ class History {
   }
 
   bool can_decide(const FiledClaim& claim) const {
-    return !stopped_.contains(claim.cover.insurer) && !stopped_.contains(claim.stay.hospital);
+    return !claim.lacks_fact && !stopped_.contains(claim.cover.insurer) &&
+           !stopped_.contains(claim.stay.hospital);
   }
 
   /// Makes one decision: open claims first, the oldest bill first.
