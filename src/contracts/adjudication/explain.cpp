@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "contracts/adjudication/conditions/conditions.h"
+#include "contracts/adjudication/conditions/explain_conditions.h"
 #include "contracts/adjudication/explain_words.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/shortfall.h"
@@ -26,7 +28,8 @@ class Explanation {
         language_(language),
         person_said_(person_said),
         paid_before_(paid_before),
-        parts_(pre_existing_parts(decision)) {}
+        parts_(pre_existing_parts(decision)),
+        facts_(facts_of(decision)) {}
 
   std::string text() {
     line({"产品：{}", "Product: {}"}, {name(product_.name)});
@@ -81,14 +84,16 @@ class Explanation {
   }
 
   Words period_words() const {
-    switch (payload_.details.kind) {
-      case ReportKind::special_outpatient:
+    switch (payload_.kind()) {
+      case BillKind::outpatient:
+        return {"普通门急诊：{} 至 {}", "Outpatient or emergency visit: {} to {}"};
+      case BillKind::special_outpatient:
         return {"特病门诊：{} 至 {}", "Special outpatient visit: {} to {}"};
-      case ReportKind::pharmacy_sale:
+      case BillKind::pharmacy_sale:
         return {"药店购药：{}", "Pharmacy sale: {}"};
-      case ReportKind::therapy_course:
+      case BillKind::therapy_course:
         return {"疗程：{} 至 {}", "Course of therapy: {} to {}"};
-      case ReportKind::inpatient_discharge:
+      case BillKind::inpatient_discharge:
         break;
     }
     return payload_.details.is_interim
@@ -271,9 +276,31 @@ class Explanation {
     }
     for (Shortfall one : left) {
       if (one.kind == ShortfallKind::not_covered) one.amount -= days_without_cover(one.amount);
-      if (one.amount > 0) reason(shortfall_text(one));
+      if (one.amount == 0) continue;
+      reason(shortfall_text(one));
+      if (one.kind == ShortfallKind::not_covered) unmet_conditions();
     }
     for (const std::string& text : of_benefits) reason(text);
+  }
+
+  void unmet_conditions() {
+    for (const Liability& one : product_.liabilities) {
+      if (one.limit == 0 || !one.may_cover(payload_.kind()) ||
+          truth_of(one.when, facts_) != Truth::fails)
+        continue;
+      reason(filled(pick({"责任“{}”不适用，因为{}", "{} does not apply, because {}"}),
+                    {name(one.name), facts_text(product_, one.when, facts_, language_)}));
+    }
+  }
+
+  /// Why the group has other ratios for this bill; empty if it has its own.
+  std::string case_text(const DeductibleGroup& group) const {
+    if (group.applied_case == 0) return "";
+    return facts_text(product_, group.cases[group.applied_case - 1U].when, facts_, language_);
+  }
+
+  std::string sublimit_words(const Sublimit& one) const {
+    return sublimit_text(product_, one, payload_, facts_, language_);
   }
 
   /// States the part of an amount without cover that is for days without cover, and returns it.
@@ -344,6 +371,10 @@ class Explanation {
   }
 
   std::string shortfall_text(const Shortfall& one) const {
+    if (one.kind == ShortfallKind::sublimit) {
+      return filled(pick({"{}，因此有 {} 不予赔付", "{}, so {} is not paid"}),
+                    {sublimit_words(product_.sublimits[one.sublimit - 1U]), money(one.amount)});
+    }
     // An adjuster may have entered a smaller expense for any reason, and has stated it.
     if (one.liability == nullptr && !person_said_.empty()) {
       return filled(pick({"{} 未计入可赔付的费用", "{} was not counted as a covered expense"}),
@@ -385,9 +416,19 @@ class Explanation {
                         {money(product_.total_limit), money(one.amount)});
   }
 
+  std::string deductible_left(const DeductibleGroup& group, std::uint64_t expense) const {
+    return money(nothing_below(group) - std::min(nothing_below(group), expense));
+  }
+
   std::string terms_text(const Shortfall& one, const DeductibleGroup& group) const {
     const bool yearly = group.scope == DeductibleScope::policy_year;
     const std::string deductible = money(nothing_below(group));
+    // The family's expense would tell what the treatment of relatives has cost.
+    if (group.scope == DeductibleScope::family && one.kind != ShortfallKind::share) {
+      return filled(pick({"{} 计入家庭共用的年免赔额 {}，由您承担；该免赔额尚余 {}",
+                          "{} went to the family's deductible of the year, {}; {} of it is left"}),
+                    {money(one.amount), deductible, deductible_left(group, one.counted)});
+    }
     switch (one.kind) {
       case ShortfallKind::deductible_not_reached:
         return filled(pick(yearly ? Words{"您还未达到年免赔额 {}，已累计 {}",
@@ -404,6 +445,11 @@ class Explanation {
                                           "{} went to the deductible of a claim, {}"}),
                       {money(one.amount), deductible});
       case ShortfallKind::share:
+        if (group.applied_case > 0) {
+          return filled(pick({"因{}，产品按比例赔付（{}），{} 由您承担",
+                              "because {}, the product pays a share ({}); {} remains with you"}),
+                        {case_text(group), ratios_text(group), money(one.amount)});
+        }
         return filled(pick({"产品按比例赔付（{}），{} 由您承担",
                             "the product pays a share ({}); {} remains with you"}),
                       {ratios_text(group), money(one.amount)});
@@ -412,6 +458,7 @@ class Explanation {
       case ShortfallKind::liability_limit:
       case ShortfallKind::total_limit:
       case ShortfallKind::not_covered:
+      case ShortfallKind::sublimit:
         break;
     }
     return "";
@@ -490,6 +537,7 @@ class Explanation {
              {name(found->name)});
       }
     }
+    sublimit_lines();
     if (decision_.engine >= 5) {
       return line({"  本保单年度在先的账单应赔 {}，连同本案共 {}，总限额 {}。",
                    "  Granted in this policy year: {} for earlier bills, {} with this one; the "
@@ -510,6 +558,53 @@ class Explanation {
                      "  Paid in this policy year: {} before, {} now; the total limit is {}."},
          {money(decision_.before.total_paid), money(decision_.after.total_paid),
           money(product_.total_limit)});
+  }
+
+  /// Those that cut the bill, and those of payouts and bills that it counted for.
+  void sublimit_lines() {
+    const std::vector<SublimitCut> cuts = sublimit_cuts(decision_);
+    std::uint16_t number = 0;
+    for (const Sublimit& one : product_.sublimits) {
+      const auto cut = std::ranges::find(cuts, ++number, &SublimitCut::sublimit);
+      const bool has_counted = one.applies && one.measure != SublimitMeasure::expense &&
+                               std::ranges::any_of(decision_.lines, [&](const DecisionLine& of) {
+                                 return one.limits(of.liability) && of.by_tiers > 0;
+                               });
+      if (cut == cuts.end() && !has_counted) continue;
+      std::string text = sublimit_words(one);
+      if (const std::uint64_t used = decision_.before.value(sublimit_accumulator(number))) {
+        text +=
+            one.measure == SublimitMeasure::bills
+                ? filled(pick({"；此前已赔付 {} 次", "; paid before: {}"}), {std::to_string(used)})
+                : filled(pick({"；此前已赔付 {}", "; paid before: {}"}), {money(used)});
+      }
+      if (cut != cuts.end())
+        text += filled(pick({"；扣减 {}", "; this cuts {}"}), {money(cut->amount)});
+      line({"  分项限额：{}。", "  Sublimit: {}."}, {text});
+    }
+  }
+
+  void group_lines(const DecisionLine& one, const DeductibleGroup& group) {
+    if (group.scope == DeductibleScope::family) {
+      line({"    家庭共用的年免赔额 {}，此前尚余 {}；赔付比例：{}。",
+            "    The family's deductible of the year is {}, of which {} was left; paid: {}."},
+           {money(nothing_below(group)), deductible_left(group, one.expense_before),
+            tiers_text(group.tiers)});
+    } else {
+      line(group.scope == DeductibleScope::policy_year
+               ? Words{"    本保单年度累计费用由 {} 增至 {}；年免赔额 {}；赔付比例：{}。",
+                       "    The expense of the policy year grows from {} to {}; deductible of "
+                       "the year {}; paid: {}."}
+               : Words{"    本次理赔累计费用由 {} 增至 {}；每次免赔额 {}；赔付比例：{}。",
+                       "    The expense of this claim grows from {} to {}; deductible of a claim "
+                       "{}; paid: {}."},
+           {money(one.expense_before), money(one.expense_after), money(group.amount),
+            tiers_text(group.tiers)});
+    }
+    if (group.applied_case > 0) {
+      line({"    适用上述标准，是因为{}。", "    These terms apply because {}."},
+           {case_text(group)});
+    }
   }
 
   void benefit_line(const DecisionLine& one, const Liability& liability) {
@@ -544,6 +639,8 @@ class Explanation {
   void payout_line(const DecisionLine& one, const PreExistingPart& part) {
     const Liability* found = product_.find_liability(one.liability);
     if (found == nullptr) return;
+    // A product may have a liability for each kind of bill, grade or drug.
+    if (product_.needs_format_4() && one.eligible == 0) return;
     if (found->terms.benefit) return benefit_line(one, *found);
     const DeductibleGroup* group = product_.find_group(found->group);
     if (group == nullptr) {
@@ -556,15 +653,7 @@ class Explanation {
           "  Invoice {}, {}: {} of it is covered, {} counts."},
          {number_of(one.invoice), name(found->name), money(one.eligible),
           money(one.expense_after - one.expense_before)});
-    const bool yearly = group->scope == DeductibleScope::policy_year;
-    line(yearly ? Words{"    本保单年度累计费用由 {} 增至 {}；年免赔额 {}；赔付比例：{}。",
-                        "    The expense of the policy year grows from {} to {}; deductible of "
-                        "the year {}; paid: {}."}
-                : Words{"    本次理赔累计费用由 {} 增至 {}；每次免赔额 {}；赔付比例：{}。",
-                        "    The expense of this claim grows from {} to {}; deductible of a claim "
-                        "{}; paid: {}."},
-         {money(one.expense_before), money(one.expense_after), money(group->amount),
-          tiers_text(group->tiers)});
+    group_lines(one, *group);
     if (part.after > 0) {
       line({"    累计费用中有 {} 属于既往症，其赔付比例：{}；免赔额先从其他费用中扣除。",
             "    {} of that expense is for pre-existing diseases; paid of it: {}. The deductible "
@@ -589,6 +678,7 @@ class Explanation {
   std::string_view person_said_;
   std::uint64_t paid_before_;
   std::vector<PreExistingPart> parts_;  ///< one for each line
+  FactValues facts_;
   std::string out_;
 };
 

@@ -64,6 +64,10 @@ class MoneyLines {
     const auto& replaced = decision_.replacement;
     if (replaced && (replaced->is_corrected || decision_.cause() != CauseKind::bill)) {
       line(cause_words(decision_.cause(), decision_.invoice_payouts.empty()));
+      if (decision_.cause() == CauseKind::year && product_.has_family_deductible()) {
+        line({"家庭共用的免赔额同样按出院先后扣除。",
+              "The family's deductible is also used up in the order of discharge."});
+      }
     }
     const std::uint64_t now = decision_.granted();
     const std::uint64_t before = traced_money(decision_, "granted_before").value_or(now);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "contracts/adjudication/conditions/explain_conditions.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/explain_words.h"
 
@@ -9,7 +10,15 @@ namespace baolian::contracts {
 namespace {
 
 /// What replaces `{}` in the sentence of a reason.
-enum class Subject : std::uint8_t { nothing, invoice, item, diagnosis, liability, supplement };
+enum class Subject : std::uint8_t {
+  nothing,
+  invoice,
+  item,
+  diagnosis,
+  liability,
+  supplement,
+  fact
+};
 
 struct ReasonWords {
   ReasonCode code;
@@ -149,9 +158,9 @@ constexpr auto kReasonWords = std::to_array<ReasonWords>({
      Subject::nothing,
      {"本账单须由理赔员核对", "an adjuster checks the bill"}},
     {ReasonCode::fact_unknown,
-     Subject::nothing,
-     {"赔付取决于账单未载明的情况，须由人工核实",
-      "the terms depend on a fact that the bill does not state; a person decides"}},
+     Subject::fact,
+     {"赔付金额取决于{}，但无法从账单确定，须由人工核实",
+      "the payout depends on {}, which the bill leaves open; a person finds it out"}},
     {ReasonCode::pre_existing,
      Subject::nothing,
      {"经确认，您在连续参保开始前已因本产品约定的既往症就诊，本次费用按既往症比例赔付",
@@ -200,6 +209,8 @@ std::string subject_text(const Product& product, const ClaimPayload& payload,
       return "-";
     case Subject::supplement:
       return std::to_string(std::uint64_t{detail} + 1);
+    case Subject::fact:
+      return fact_name(detail, language);
   }
   return "-";
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
 
@@ -11,10 +12,10 @@ namespace {
 
 std::uint64_t above(std::uint64_t a, std::uint64_t b) { return a > b ? a - b : 0; }
 
-/// The limit that determined the payout of a line; nullopt if only the invoice's balance did.
-std::optional<ShortfallKind> limit_of(const TraceStep& step, const DecisionLine& line) {
-  if (traced(step, "limit_left") == line.paid) return ShortfallKind::liability_limit;
-  if (traced(step, "total_left") == line.paid) return ShortfallKind::total_limit;
+/// The limit that left so much for a line; nullopt if only the invoice's balance did.
+std::optional<ShortfallKind> limit_of(const TraceStep& step, std::uint64_t due) {
+  if (traced(step, "limit_left") == due) return ShortfallKind::liability_limit;
+  if (traced(step, "total_left") == due) return ShortfallKind::total_limit;
   return std::nullopt;
 }
 
@@ -58,9 +59,10 @@ Left left_by(const Decision& decision, const std::vector<const TraceStep*>& step
     out.share += above(grown - below, line.by_tiers + set_off);
     out.counted = line.expense_after;
     if (line.paid >= line.by_tiers || i >= steps.size()) continue;
-    if (const auto limit = limit_of(*steps[i], line)) {
-      out.limits[*limit] += line.by_tiers - line.paid;
-    }
+    // A sublimit cuts what the other limits leave.
+    const std::uint64_t due = line.paid + traced(*steps[i], "cut").value_or(0);
+    if (const auto limit = limit_of(*steps[i], due))
+      out.limits[*limit] += above(line.by_tiers, due);
   }
   return out;
 }
@@ -83,6 +85,31 @@ std::uint64_t not_covered(const Decision& decision) {
     if (decision.engine >= 2) elsewhere += above(counted, *balance);
   }
   return above(out, elsewhere);
+}
+
+struct SublimitShortfalls {
+  std::vector<Shortfall> of_expenses;
+  std::vector<Shortfall> of_payouts;
+};
+
+SublimitShortfalls sublimit_shortfalls(const Product& product, const Decision& decision) {
+  // The excess of an expense belongs to no liability, and others may have paid a part of it.
+  std::uint64_t unpaid = not_covered(decision);
+  for (const TraceStep& step : decision.trace) {
+    unpaid = above(unpaid, traced(step, "without_cover").value_or(0));
+  }
+  SublimitShortfalls out;
+  for (const auto [number, amount] : sublimit_cuts(decision)) {
+    if (number == 0 || number > product.sublimits.size()) continue;
+    if (product.sublimits[number - 1U].measure != SublimitMeasure::expense) {
+      out.of_payouts.push_back({ShortfallKind::sublimit, nullptr, amount, 0, number});
+      continue;
+    }
+    out.of_expenses.push_back(
+        {ShortfallKind::sublimit, nullptr, std::min(amount, unpaid), 0, number});
+    unpaid = above(unpaid, amount);
+  }
+  return out;
 }
 
 }  // namespace
@@ -116,7 +143,11 @@ std::vector<Shortfall> shortfalls(const Product& product, const Decision& decisi
   const auto add = [&out](const Shortfall& one) {
     if (one.amount > 0) out.push_back(one);
   };
-  add({ShortfallKind::not_covered, nullptr, not_covered(decision), 0});
+  const auto [of_expenses, of_payouts] = sublimit_shortfalls(product, decision);
+  std::uint64_t uncovered = not_covered(decision);
+  for (const Shortfall& one : of_expenses) uncovered -= one.amount;
+  add({ShortfallKind::not_covered, nullptr, uncovered, 0});
+  std::ranges::for_each(of_expenses, add);
   const auto steps = line_steps(decision);
   const Product of_class = product_of_decision(product, decision);
   for (const Liability& liability : product.liabilities) {
@@ -131,6 +162,7 @@ std::vector<Shortfall> shortfalls(const Product& product, const Decision& decisi
     add({ShortfallKind::set_off, &liability, left.set_off, 0});
     for (const auto& [kind, amount] : left.limits) add({kind, &liability, amount, 0});
   }
+  std::ranges::for_each(of_payouts, add);
   return out;
 }
 

@@ -17,18 +17,21 @@ enum class ShortfallKind : std::uint8_t {
   liability_limit,
   total_limit,
   set_off,  ///< other bills of the year were granted more than is due without this one
+  sublimit,
 };
 
 /// Whether the reason is a limit, not a term of a deductible group.
 constexpr bool is_limit(ShortfallKind kind) {
-  return kind == ShortfallKind::liability_limit || kind == ShortfallKind::total_limit;
+  return kind == ShortfallKind::liability_limit || kind == ShortfallKind::total_limit ||
+         kind == ShortfallKind::sublimit;
 }
 
 struct Shortfall {
   ShortfallKind kind{ShortfallKind::not_covered};
-  const Liability* liability = nullptr;  ///< null for not_covered
+  const Liability* liability = nullptr;  ///< null for not_covered and sublimit
   std::uint64_t amount = 0;              ///< unpaid for this reason, minor units
   std::uint64_t counted = 0;             ///< expense so far, for deductible_not_reached
+  std::uint16_t sublimit = 0;            ///< its number
 };
 
 /// Whether the decision has a line for the liability.

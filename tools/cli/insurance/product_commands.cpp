@@ -10,6 +10,7 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
 #include "cli/runtime/table_options.h"
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/decision.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/policy_year.h"
@@ -69,6 +70,7 @@ Result<json> check(const std::string& path) {
               {"content_hash", contracts::product_content_hash(product).hex()},
               {"order_free", is_order_free},
               {"needs_protocol_version_3", product.needs_version_3()},
+              {"needs_format_4", product.needs_format_4()},
               {"lists", lists},
               {"values", values}};
 }
@@ -79,6 +81,9 @@ void print_checked(const json& answer) {
   for (const auto& one : answer["lists"]) {
     fmt::print("list {}: {} ({}), {} {}\n", text_at(one, "catalog"), text_at(one["name"], "zh"),
                text_at(one["name"], "en"), number_at(one, "entries"), text_at(one, "kind"));
+  }
+  if (answer["needs_format_4"].get<bool>()) {
+    fmt::print("format 4: it can be published once all institutions' nodes read this format\n");
   }
   fmt::print("{}\n\n",
              answer["order_free"].get<bool>()
@@ -119,6 +124,7 @@ struct ExplainOptions {
   std::vector<std::string> others_paid;
   std::vector<std::string> pre_existing_expense;
   std::vector<std::string> lists;
+  std::vector<std::string> facts;
   std::vector<std::string> person_id_systems;
   std::string premium_class;
   std::string from;
@@ -127,7 +133,7 @@ struct ExplainOptions {
   std::string pre_existing;
   std::string reporter;
   std::string language = "en";
-  std::uint16_t engine = contracts::kEngineVersionMax;
+  std::uint16_t engine = 0;  ///< 0: the one that a node would take
 };
 
 /// "1=630.00" as (1, 63000).
@@ -280,6 +286,15 @@ contracts::EarlierPayer as_earlier_payer(const contracts::DecisionInput& input) 
 
 Result<std::uint16_t> engine_of(const Product& product, const fhir::DischargeFile& file,
                                 const ExplainOptions& options) {
+  const auto is_visit = [](const fhir::Discharge& one) {
+    return one.payload.kind() == contracts::BillKind::outpatient;
+  };
+  const bool needs_6 = product.needs_format_4() || std::ranges::any_of(file.discharges, is_visit);
+  if (options.engine == 0)
+    return needs_6 ? contracts::kEngineVersionMax : contracts::kReplayingEngine;
+  if (needs_6 && options.engine < 6) {
+    return fail(Errc::bad_argument, "a product of format 4 or an ordinary visit needs --engine 6");
+  }
   if (product.run_off_days && options.engine < 5) {
     return fail(Errc::bad_argument, "a product with run_off_days needs --engine 5");
   }
@@ -291,6 +306,28 @@ Result<std::uint16_t> engine_of(const Product& product, const fhir::DischargeFil
       product.needs_version_3() || std::ranges::any_of(file.discharges, needs_4) ? 4 : 3;
   if (options.engine >= lowest) return options.engine;
   return fail(Errc::bad_argument, "this product or this kind of bill needs --engine 4 or 5");
+}
+
+/// Each bill states those of `--fact` that it lacks.
+Result<void> add_tried_facts(const ExplainOptions& options, fhir::DischargeFile& file) {
+  contracts::FactValues facts;
+  for (const std::string& text : options.facts) {
+    const std::size_t sign = text.find('=');
+    if (sign == std::string::npos) {
+      return fail(Errc::bad_argument, "write --fact as NAME=VALUE, such as settled=no");
+    }
+    TRY(facts.emplace_back(),
+        contracts::read_stated_fact(text.substr(0, sign), text.substr(sign + 1)));
+  }
+  TRY(contracts::check_stated_facts(facts));
+  for (fhir::Discharge& discharge : file.discharges) {
+    auto& context = discharge.payload.context;
+    for (const contracts::FactValue& one : facts) {
+      if (contracts::find_fact(contracts::known_facts(discharge.payload, 0), one.fact)) continue;
+      contracts::set_fact((context ? *context : context.emplace()).facts, one);
+    }
+  }
+  return ok();
 }
 
 contracts::BillOrder place_of_discharge(const fhir::Discharge& one) {
@@ -390,6 +427,7 @@ Result<json> explain(const ExplainOptions& options) {
   TRY(const std::string bytes, read_text(options.bill, fhir::kBundleBytesMax));
   TRY(const std::string bundle, fhir::to_utf8(bytes, options.table.encoding));
   TRY(fhir::DischargeFile file, fhir::read_discharges(bundle, fhir));
+  TRY(add_tried_facts(options, file));
   TRY(const std::uint16_t engine, engine_of(product, file, options));
   if (engine >= 5) std::ranges::stable_sort(file.discharges, {}, place_of_discharge);
   const Language language = options.language == "zh" ? Language::zh : Language::en;
@@ -470,6 +508,7 @@ void add_product_explain(CLI::App& group, Context& context) {
       "Needs no node and changes nothing: the automatic decision, and why. Each person's\n"
       "stays follow each other in one policy year. Without --expense and --paid the year begins\n"
       "with the first of them. A bill with a settlement number counts as confirmed by the bureau.\n"
+      "Under a family deductible, all persons of the file are one family.\n"
       "\nExamples:\n"
       "  baolian product explain examples/products/full-indemnity.json \\\n"
       "    --bill examples/discharges/published_case.json --language zh\n"
@@ -506,11 +545,16 @@ void add_product_explain(CLI::App& group, Context& context) {
       ->add_option("--person-id-system", options->person_id_systems,
                    "a further system of persons' numbers that the chain has")
       ->allow_extra_args(false);
+  command
+      ->add_option(
+          "--fact", options->facts,
+          "NAME=VALUE, such as settled=no: for the bills that do not state it; may be repeated")
+      ->allow_extra_args(false);
   add_policy_options(*command, *options);
   command
       ->add_option("--engine", options->engine,
-                   "5 (default) as on networks of protocol version 4, 4 as on version 3, or 3 as "
-                   "on older ones")
+                   "4 as on networks of protocol version 3, or 3 as on older ones; default: 5, or "
+                   "6 for format 4 and ordinary visits")
       ->check(CLI::Range(3, int{contracts::kEngineVersionMax}));
   command->add_option("--language", options->language, "of the explanation: zh or en")
       ->check(CLI::IsMember({"zh", "en"}));

@@ -271,7 +271,8 @@ void add_simulate_command(CLI::App& product_group, Context& context) {
       "person,\n"
       "admitted, discharged, diagnosis, total, paid_by_basic, class_c, and optionally birth, "
       "class,\n"
-      "pre_existing, other_fund, above_price_limit; Chinese headings work too.\nExit code 1 if "
+      "pre_existing, other_fund, above_price_limit, kind, family, and facts such as "
+      "settled.\nChinese headings work too. Exit code 1 if "
       "some bills cannot be "
       "read.\n\n"
       "Examples:\n"
@@ -285,7 +286,8 @@ void add_simulate_command(CLI::App& product_group, Context& context) {
           "bills", options->bills,
           "FHIR or national calls (.json, .ndjson), tables (.csv, .xlsx) or folders of them")
       ->required();
-  add_table_options(*command, options->choices, pricing::BillColumns::meanings());
+  add_table_options(*command, options->choices,
+                    pricing::BillColumns::meanings(pricing::BillColumns::For::simulation));
   command->add_option("--insured", options->plan.insured,
                       "CLASS=PERSONS,...: for premium and payout ratio; a class by name or number");
   command->add_option("--weight", options->plan.weight,

@@ -1,5 +1,6 @@
 // Published products, and the check of a product's file before it is published.
 #include "contracts/adjudication/explain.h"
+#include "contracts/adjudication/policy_year.h"
 #include "contracts/calendar.h"
 #include "crypto/base64.h"
 #include "formats/fhir/fhir.h"
@@ -124,7 +125,7 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
   const Product& product = upload.product;
   TRY(const auto lists, pricing::lists_of_upload(call, upload));
   const ledger::Genesis& genesis = services.genesis;
-  TRY(const fhir::DischargeFile file,
+  TRY(fhir::DischargeFile file,
       fhir::read_discharges(as_text(bill), {.person_id_systems = genesis.person_id_systems,
                                             .currency = product.currency,
                                             .minor_digits = product.minor_digits,
@@ -136,6 +137,9 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
   for (const auto& stay : file.skipped) {
     out.errors.push_back({"bill", stay.encounter_number + ": " + stay.error.context});
   }
+  std::ranges::stable_sort(file.discharges, {}, [](const fhir::Discharge& one) {
+    return contracts::order_of(one.payload, {});
+  });
   pricing::TriedYears years(genesis.person_id_systems);
   for (const fhir::Discharge& discharge : file.discharges) {
     const auto& payload = discharge.payload;

@@ -23,8 +23,10 @@ struct Bill {
   std::optional<bool> is_pre_existing{};
   Bytes payload{};  ///< encode_bill(), which takes a fraction of the memory of a ClaimPayload
   bool is_refund = false;  ///< a line with negative amounts; `payload` has them without the sign
+  bool is_visit = false;   ///< an ordinary one
   std::uint32_t position = 0;  ///< in the order of reading
   std::size_t calls = 0;       ///< of the national interface; a newer copy has more
+  std::size_t family = 0;      ///< hash of its number; 0: the person has none
 
   bool is_from_table() const { return stay.empty(); }
 };
@@ -42,7 +44,7 @@ struct UnreadableBill {
 inline constexpr std::uint32_t kUnreadableNamed = 100;
 
 struct Bills {
-  std::vector<Bill> bills;  ///< by person, then in order of discharge
+  std::vector<Bill> bills;  ///< by family and person, then in order of discharge
   std::uint64_t repeated = 0;
   std::uint64_t unreadable_count = 0;
   std::vector<UnreadableBill> unreadable;  ///< the first kUnreadableNamed

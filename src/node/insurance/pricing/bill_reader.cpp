@@ -89,6 +89,7 @@ PlacedBills bills_of_bundle(const std::string& place, std::string_view text,
     // Hospitals can give the same number to different stays.
     bill.stay = payload.encounter_number + ' ' + std::to_string(payload.admitted_day) + ' ' +
                 std::to_string(payload.discharged_day);
+    bill.is_visit = payload.kind() == contracts::BillKind::outpatient;
     bill.calls = discharge.calls.size();
     if (bill.calls > 0) bill.stay = payload.encounter_number;  // the platform has made it
     bill.payload = contracts::encode_bill(payload);
@@ -138,6 +139,25 @@ std::pair<std::string, Bytes> refund_key(const Bill& bill) {
   return {bill.person, std::move(content)};
 }
 
+/// Requires: the bills are sorted by person.
+Result<void> sort_by_family(std::vector<Bill>& bills) {
+  if (std::ranges::none_of(bills, &Bill::family)) return ok();
+  const auto has_two = [](const Bill& a, const Bill& b) {
+    return a.person == b.person && a.family != b.family;
+  };
+  if (std::ranges::adjacent_find(bills, has_two) != bills.end()) {
+    return fail(Errc::bad_argument,
+                "family: all bills of one person must have the same family, or --columns family=-");
+  }
+  std::ranges::stable_sort(bills, {}, &Bill::family);
+  const auto differ = [](const Bill& a, const Bill& b) {
+    return a.family != 0 && a.family == b.family && a.equal_persons != b.equal_persons;
+  };
+  if (std::ranges::adjacent_find(bills, differ) == bills.end()) return ok();
+  return fail(Errc::bad_argument,
+              "equal_persons: all lines of one family must have the same number");
+}
+
 }  // namespace
 
 BillReader::BillReader(fhir::FhirOptions options, Workers workers,
@@ -145,7 +165,7 @@ BillReader::BillReader(fhir::FhirOptions options, Workers workers,
     : options_(std::move(options)), workers_(std::move(workers)), bills_max_(bills_max) {
   const std::size_t lines = std::min(bills_max, kTableBillsMax) + kOtherLinesMax;
   table_rules_ = {.choices = choices,
-                  .meanings = BillColumns::meanings(),
+                  .meanings = BillColumns::meanings(BillColumns::For::simulation),
                   .limits = {.lines = lines, .cells = 100 * lines, .text_bytes = 1024 * lines}};
   if (bills_max < kTableBillsMax) {
     table_rules_.limits.advice = "use the command baolian product simulate";
@@ -193,7 +213,7 @@ Result<void> BillReader::add_table(const std::string& name, Result<input::Sheet>
   if (!takes_tables_) return take(name, fail(Errc::bad_argument, "a table has no items of bills"));
   if (!sheet && sheet.error().code == Errc::limit_exceeded) return sheet.error();
   if (!sheet) return take(name, sheet.error());
-  BillColumns columns(*sheet);
+  BillColumns columns(*sheet, BillColumns::For::simulation);
   if (const auto checked = columns.check(); !checked) return take(name, checked.error());
   input::TableNotes& notes = sheet->notes();
   std::optional<std::size_t> lab_answer;
@@ -340,6 +360,7 @@ Result<Bills> BillReader::finish() && {
   };
   if (std::ranges::adjacent_find(out_.bills, differ) != out_.bills.end())
     return fail(Errc::bad_argument, kEqualPersonsDiffer);
+  TRY(sort_by_family(out_.bills));
   return std::move(out_);
 }
 

@@ -41,6 +41,13 @@ const std::vector<ColumnNames>& column_names() {
       {"class", {"版本", "投保版本"}},
       {"pre_existing", {"既往症", "是否既往症"}},
       {"equal_persons", {}},
+      {"family", {"家庭号"}},
+      {"kind", {"账单类型"}},
+      {"settled", {}},
+      {"hospital_grade", {}},
+      {"away", {}},
+      {"referral", {}},
+      {"emergency", {}},
       {"other_fund",
        {"大病保险支付", "大病支付", "大额支付", "医疗救助支付", "医疗救助基金支出", "公务员补助",
         "公务员补助支付", "其他基金支付"}},
@@ -61,7 +68,7 @@ Result<std::uint32_t> day_of_stay(std::size_t column, std::string_view cell,
   return static_cast<std::uint32_t>(day);
 }
 
-Result<std::optional<bool>> yes_or_no(std::string_view cell) {
+Result<std::optional<bool>> yes_or_no(std::size_t column, std::string_view cell) {
   const std::string text = normalized(cell);
   if (text.empty()) return std::optional<bool>();
   for (const std::string_view word : {"YES", "Y", "TRUE", "1", "是", "有"}) {
@@ -70,7 +77,41 @@ Result<std::optional<bool>> yes_or_no(std::string_view cell) {
   for (const std::string_view word : {"NO", "N", "FALSE", "0", "否", "无"}) {
     if (text == word) return std::optional(false);
   }
-  return fail(Errc::bad_argument, "pre_existing: write yes or no (是, 否), or nothing");
+  return in_column(column, "write yes or no (是, 否), or nothing");
+}
+
+Result<std::uint8_t> grade_in(std::size_t column, const std::string& text) {
+  if (input::is_any(text, {"NONE", "无等级", "未定级", "未评级"})) return std::uint8_t{0};
+  std::uint8_t grade = 0;
+  for (const std::string word : {"一", "二", "三"}) {
+    if (text == std::to_string(++grade) ||
+        input::starts_with_any(text, {word + "级", word + "甲", word + "乙"}))
+      return grade;
+  }
+  return in_column(column, "write 1, 2, 3 or none (一级, 二级, 三级, 未定级), or nothing");
+}
+
+/// The national platform's codes for stays.
+bool is_code_of_stay(const std::string& text) {
+  return text.find_first_not_of("0123456789") == text.npos &&
+         (text.starts_with("21") || input::is_any(text, {"22", "28", "52"}));
+}
+
+Result<contracts::BillKind> kind_in(std::size_t column, const std::string& text) {
+  using enum contracts::BillKind;
+  if (is_code_of_stay(text) ||
+      input::is_any(text, {"INPATIENT_DISCHARGE", "INPATIENT", "住院", "普通住院"}))
+    return inpatient_discharge;
+  if (input::is_any(text, {"OUTPATIENT", "门诊", "普通门诊", "门急诊", "急诊", "11", "12", "13"}))
+    return outpatient;
+  if (input::is_any(text, {"SPECIAL_OUTPATIENT", "门诊慢特病", "特病门诊", "门特", "门慢", "14"}))
+    return special_outpatient;
+  if (input::is_any(text, {"PHARMACY_SALE", "药店购药", "定点药店购药", "41"}))
+    return pharmacy_sale;
+  if (text == "THERAPY_COURSE") return therapy_course;
+  return in_column(column,
+                   "write inpatient (住院), outpatient (普通门诊), special_outpatient "
+                   "(门诊慢特病), pharmacy_sale (药店购药) or therapy_course");
 }
 
 /// The name of a disease in place of its code would match no range, and nobody would notice.
@@ -87,26 +128,23 @@ bool may_name_fund(std::string_view title) {
                                  "日期", "时间", "范围", "起付", "CASH", "ACCOUNT"});
 }
 
-/// Each line is priced as a stay, so a column of kinds must say that it is one.
-void look_for_other_care(input::TableNotes& notes, const input::SheetRow& row) {
+/// Without the column `kind` each line counts as a stay, so other columns must not deny that.
+void look_for_other_care(input::TableNotes& notes, const input::SheetRow& row, bool may_read_kind) {
   for (std::size_t i = 0; i < row.cells.size(); ++i) {
     if (!notes.is_unread(i) || row.cells[i].empty()) continue;
     const std::string_view title = notes.title(i);
     // A stay can begin in the outpatient department.
     if (input::has_any(title, {"入院", "来源", "科", "机构", "医院", "诊断"})) continue;
     const std::string text = normalized(row.cells[i]);
-    // The national platform's codes for stays.
-    if (input::starts_with_any(title, {"医疗类别", "MED_TYPE"}) &&
-        text.find_first_not_of("0123456789") == text.npos &&
-        (text.starts_with("21") || input::is_any(text, {"22", "28", "52"})))
-      continue;
+    if (input::starts_with_any(title, {"医疗类别", "MED_TYPE"}) && is_code_of_stay(text)) continue;
     const bool is_kind = input::starts_with_any(
         title, {"医疗类", "就诊类", "就医类", "就诊方式", "MED_TYPE", "VISIT_TYPE"});
     const bool is_stay = input::has_any(text, {"住院", "INPATIENT"}) && !text.starts_with("非");
     if (input::has_any(text, {"门诊", "门特", "门慢", "门急诊", "购药", "OUTPATIENT"}) ||
         (is_kind && !is_stay)) {
       notes.doubt_line(row.line, "not known as a stay by column " + input::column_letters(i),
-                       "--rows ignore={} or --columns ignore=" + input::column_letters(i));
+                       (may_read_kind ? "--columns kind=" + input::column_letters(i) + ", " : "") +
+                           "--rows ignore={} or --columns ignore=" + input::column_letters(i));
     }
   }
 }
@@ -166,7 +204,7 @@ std::optional<double> signed_fen(std::string_view cell) {
   return static_cast<double>(*fen) * (refund ? -1 : 1);
 }
 
-BillColumns::BillColumns(input::Sheet& sheet) : notes_(sheet.notes()) {
+BillColumns::BillColumns(input::Sheet& sheet, For use) : notes_(sheet.notes()), use_(use) {
   const auto heading = sheet.heading() ? sheet.heading()->cells : std::vector<std::string>();
   const auto is_all_funds = [&](std::size_t place) {
     return input::has_any(notes_.title(place),
@@ -175,6 +213,7 @@ BillColumns::BillColumns(input::Sheet& sheet) : notes_(sheet.notes()) {
   };
   const auto is_pool = [&](std::size_t place) { return notes_.title(place).starts_with("统筹"); };
   for (std::size_t column = 0; column < kColumns; ++column) {
+    if (!is_read(column, use)) continue;
     std::vector<std::size_t> found = places_of(column_names()[column], heading);
     if (column == paid_by_basic && std::ranges::any_of(found, is_all_funds))
       std::erase_if(found, is_pool);
@@ -194,9 +233,11 @@ BillColumns::BillColumns(input::Sheet& sheet) : notes_(sheet.notes()) {
   }
 }
 
-std::vector<std::string_view> BillColumns::meanings() {
+std::vector<std::string_view> BillColumns::meanings(For use) {
   std::vector<std::string_view> out;
-  for (const ColumnNames& one : column_names()) out.emplace_back(one.name);
+  for (std::size_t column = 0; column < kColumns; ++column) {
+    if (is_read(column, use)) out.emplace_back(column_names()[column].name);
+  }
   return out;
 }
 
@@ -216,7 +257,8 @@ Result<void> BillColumns::check() const {
                                           input::column_letters(places[1]) + " both mean " +
                                           names.name + "; name the right one with --columns");
     }
-    if (!places.empty() || column >= birth) continue;
+    if (!places.empty() || column >= birth || (column == admitted && !places_[kind].empty()))
+      continue;
     missing.append(missing.empty() ? "" : ", ").append(names.name);
     missing.append(" (").append(names.others.front()).append(")");
   }
@@ -229,13 +271,47 @@ std::string_view BillColumns::cell(const input::SheetRow& row, Column column) co
   return places_[column].empty() ? std::string_view() : row.cell(places_[column].front());
 }
 
+Result<void> BillColumns::read_kind_and_facts(const input::SheetRow& row,
+                                              contracts::ClaimPayload& out) const {
+  contracts::BillContext context;
+  const std::string kind_text = normalized(cell(row, kind));
+  if (!places_[kind].empty()) {
+    TRY(const contracts::BillKind found, kind_in(kind, kind_text));
+    context.is_ordinary_visit = found == contracts::BillKind::outpatient;
+    out.details.kind = context.is_ordinary_visit ? contracts::ReportKind::special_outpatient
+                                                 : static_cast<contracts::ReportKind>(found);
+  }
+  if (input::is_any(kind_text, {"急诊", "13"})) {
+    context.facts = {{contracts::BillFact::emergency, contracts::FactValue::kYes}};
+  }
+  for (std::size_t i = 0; i < contracts::kStatedFacts.size(); ++i) {
+    const std::size_t column = first_fact + i;
+    const std::string text = normalized(cell(row, static_cast<Column>(column)));
+    if (text.empty()) continue;
+    contracts::FactValue one{contracts::kStatedFacts[i], 0};
+    if (one.fact == contracts::BillFact::hospital_grade) {
+      TRY(one.value, grade_in(column, text));
+    } else {
+      TRY(const std::optional<bool> answer, yes_or_no(column, text));
+      one.value = answer == true ? contracts::FactValue::kYes : contracts::FactValue::kNo;
+    }
+    contracts::set_fact(context.facts, one);
+  }
+  if (context.is_ordinary_visit || !context.facts.empty()) out.context = std::move(context);
+  return ok();
+}
+
 Result<contracts::ClaimPayload> BillColumns::read_stay(const input::SheetRow& row,
                                                        int utc_offset_minutes) const {
   contracts::ClaimPayload out;
   // The engine reads neither, but a payload without them cannot be encoded.
   out.person = {"table", "1"};
   out.encounter_number = "1";
-  TRY(out.admitted_day, day_of_stay(admitted, cell(row, admitted), utc_offset_minutes));
+  TRY(read_kind_and_facts(row, out));
+  const bool is_one_day =
+      out.kind() != contracts::BillKind::inpatient_discharge && cell(row, admitted).empty();
+  const Column first_day = is_one_day ? discharged : admitted;
+  TRY(out.admitted_day, day_of_stay(first_day, cell(row, first_day), utc_offset_minutes));
   TRY(out.discharged_day, day_of_stay(discharged, cell(row, discharged), utc_offset_minutes));
   if (out.discharged_day < out.admitted_day) return in_column(discharged, "it is before admitted");
   const std::string codes = normalized(cell(row, diagnosis));
@@ -312,6 +388,10 @@ Result<Bill> BillColumns::read_person(const input::SheetRow& row,
   if (out.class_name.size() > contracts::kNameBytesMax) {
     return in_column(premium_class, "it is too long");
   }
+  if (const std::string text = normalized(cell(row, family));
+      !is_placeholder(text) && text != "0") {
+    out.family = std::hash<std::string>()(text);
+  }
   if (cell(row, birth).empty()) return out;
   TRY(const std::int32_t born,
       fhir::with_place("birth", input::read_day(cell(row, birth), options.utc_offset_minutes)));
@@ -337,7 +417,7 @@ Result<Bill> BillColumns::read(const input::SheetRow& row, const fhir::FhirOptio
       notes_.doubt_column(row.line, place, "an amount of a fund", {"other_fund"});
     }
   }
-  look_for_other_care(notes_, row);
+  if (places_[kind].empty()) look_for_other_care(notes_, row, use_ == For::simulation);
   const bool is_refund = without_minus(cell(row, total)).has_value();
   auto bill = read_bill(row, options, is_refund);
   if (is_refund && !bill) {
@@ -361,7 +441,8 @@ Result<Bill> BillColumns::read_bill(const input::SheetRow& row, const fhir::Fhir
     out.equal_persons = static_cast<std::uint32_t>(*persons);
   }
   out.is_refund = is_refund;
-  TRY(out.is_pre_existing, yes_or_no(cell(row, pre_existing)));
+  TRY(out.is_pre_existing, yes_or_no(pre_existing, cell(row, pre_existing)));
+  out.is_visit = payload.kind() == contracts::BillKind::outpatient;
   out.discharged_day = payload.discharged_day;
   out.payload = contracts::encode_bill(payload);
   return out;

@@ -23,10 +23,13 @@ std::optional<double> signed_fen(std::string_view cell);
 
 class BillColumns {
  public:
-  /// Ownership: refers to the sheet, and tells it which columns are used.
-  explicit BillColumns(input::Sheet& sheet);
+  /// Only a simulation reads the family, the kind of a bill and its facts.
+  enum class For : std::uint8_t { stays, simulation };
 
-  static std::vector<std::string_view> meanings();
+  /// Ownership: refers to the sheet, and tells it which columns are used.
+  explicit BillColumns(input::Sheet& sheet, For use = For::stays);
+
+  static std::vector<std::string_view> meanings(For use = For::stays);
   /// Whether enough cells name a column, so that a heading that lacks one is still found.
   static bool is_heading(const std::vector<std::string>& cells);
   /// Returns: Errc::bad_argument, naming the columns that are missing or doubled.
@@ -52,14 +55,23 @@ class BillColumns {
     premium_class,
     pre_existing,
     equal_persons,
-    other_fund,         ///< any number of columns, which are added to paid_by_basic
-    above_price_limit,  ///< the same for class_c
+    family,
+    kind,
+    first_fact,  ///< one for each of kStatedFacts
+    other_fund =
+        first_fact + contracts::kStatedFacts
+                         .size(),  ///< any number of columns, which are added to paid_by_basic
+    above_price_limit,             ///< the same for class_c
     kColumns
   };
 
+  static bool is_read(std::size_t column, For use) {
+    return use == For::simulation || column < family || column >= other_fund;
+  }
   std::string_view cell(const input::SheetRow& row, Column column) const;
   Result<contracts::ClaimPayload> read_stay(const input::SheetRow& row,
                                             int utc_offset_minutes) const;
+  Result<void> read_kind_and_facts(const input::SheetRow& row, contracts::ClaimPayload& out) const;
   Result<Bill> read_person(const input::SheetRow& row, const fhir::FhirOptions& options);
   Result<Bill> read_bill(const input::SheetRow& row, const fhir::FhirOptions& options,
                          bool is_refund);
@@ -68,6 +80,7 @@ class BillColumns {
 
   std::array<std::vector<std::size_t>, kColumns> places_;
   input::TableNotes& notes_;
+  For use_;
   std::vector<std::size_t> unread_funds_;
   std::unordered_map<std::string, std::int32_t> births_;  ///< where the number does not tell it
   std::size_t long_numbers_ = 0;

@@ -97,16 +97,23 @@ class Chart {
     return out;
   }
 
+  const char* expense_title(contracts::DeductibleScope scope) const {
+    if (scope == contracts::DeductibleScope::claim) return say("单次费用", "Expense of a bill");
+    return scope == contracts::DeductibleScope::family
+               ? say("家庭年度累计费用", "Expense of a family in a year")
+               : say("年度累计费用", "Expense of a year");
+  }
+
   std::string curve_panel() const {
     const LiabilityRow* const row = drawn_liability();
     if (row == nullptr) return "";
     std::vector<contracts::Product> products;
     // With a small deductible the curve still reaches the average bill.
     std::uint64_t widest = scaled(report_.billed_fen / report_.bills, kMillion, report_.weight_ppm);
-    bool is_by_claim = false;
+    auto scope = contracts::DeductibleScope::policy_year;
     for (const Design& design : plan_.designs) {
-      const auto& product =
-          products.emplace_back(design.product.for_class(design.product.classes().front().id));
+      const auto& product = products.emplace_back(
+          terms_of_class(design.product, design.product.classes().front().id));
       const contracts::Liability& liability = *product.find_liability(row->liability);
       const auto* const group = product.find_group(liability.group);
       const std::uint64_t last_tier = group == nullptr ? 0 : group->tiers.back().above;
@@ -116,7 +123,7 @@ class Chart {
         widest = std::max({widest, 2 * liability.limit,
                            2 * products.front().find_liability(row->liability)->limit});
       }
-      is_by_claim = group != nullptr && group->scope == contracts::DeductibleScope::claim;
+      if (group != nullptr) scope = group->scope;
     }
     const auto payout = [&](const contracts::Product& product, std::uint64_t expense) {
       return payout_of(product, *product.find_liability(row->liability),
@@ -131,9 +138,11 @@ class Chart {
         up, [&](std::uint64_t value) { return whole_units(value); },
         with_currency(say("赔付金额", "Payout")),
         name_of(row->name) +
-            (terms.classes.size() > 1 ? " / " + name_of(terms.classes.front().name) : ""),
-        with_currency(is_by_claim ? say("单次费用", "Expense of a bill")
-                                  : say("年度累计费用", "Expense of a year")));
+            (terms.classes.size() > 1 ? " / " + name_of(terms.classes.front().name) : "") +
+            (products.front().has_terms_by_bill() ? say("（附条件的比例和分项限额可能改变赔付）",
+                                                        "; conditions and sublimits can change it")
+                                                  : ""),
+        with_currency(expense_title(scope)));
     for (std::uint64_t value = 0; value <= across.end; value += across.step) {
       out += svg_text(kPlotLeft + kPlotWidth * across.share(value), kPlotBottom + 20,
                       whole_units(value), "middle");
@@ -199,8 +208,9 @@ class Chart {
     const char* word = nullptr;
     if (path.starts_with("groups/") && path.ends_with("/amount"))
       word = say("免赔额", "Deductible");
-    if (path.ends_with("/ratio")) word = say("赔付比例", "Ratio");
+    if (path.contains("/ratio")) word = say("赔付比例", "Ratio");
     if (path.ends_with("limit")) word = say("保额", "Limit");
+    if (path.starts_with("sublimits/")) word = say("分项限额", "Sublimit");
     if (path.ends_with("/premium")) word = say("保费", "Premium");
     return word == nullptr ? path : std::string(word) + " (" + path + ")";
   }

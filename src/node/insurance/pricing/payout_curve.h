@@ -13,7 +13,7 @@ struct CurvePoint {
   std::uint64_t payout_fen = 0;
 
   FIELDS(CurvePoint){
-      FIELD(expense_fen, "of the policy year, or of a claim if the deductible is by claim"),
+      FIELD(expense_fen, "of the policy year, a claim or a family, like the deductible"),
       FIELD(payout_fen, "after deductible, tiers and limits"),
   };
 };
@@ -21,10 +21,12 @@ struct CurvePoint {
 struct PayoutCurve {
   std::uint16_t liability = 0;
   std::vector<CurvePoint> points;
+  std::uint64_t limit_fen = 0;
 
   FIELDS(PayoutCurve){
       FIELD(liability, "its number"),
       FIELD(points, at_most(32), "ascending; the line between two of them is straight"),
+      FIELD(limit_fen, "the highest payout, by limits and by the sublimits that the curve shows"),
   };
 };
 
@@ -48,7 +50,11 @@ struct ClassTerms {
   };
 };
 
-/// What the liability pays of an expense, as if no other one and no other insurer paid.
+/// The terms of a class for a bill that meets no condition on its own facts.
+contracts::Product terms_of_class(const contracts::Product& product, std::uint8_t id);
+
+/// What the liability pays of an expense, as if no other one and no other insurer paid. It leaves
+/// out the sublimits whose effect does not follow from that expense.
 /// Requires: expense <= kExpenseMax.
 std::uint64_t payout_of(const contracts::Product& product, const contracts::Liability& liability,
                         std::uint64_t expense);

@@ -37,11 +37,12 @@ ProductJson* part_named(ProductJson& whole, const std::string& name) {
   return nullptr;
 }
 
-/// The first tier begins at the new deductible. Tiers that the deductible has passed are dropped.
+/// The first tier begins at the new deductible. Tiers that the deductible has passed are dropped, with their ratios in the cases.
 Result<void> move_first_tiers(ProductJson& group, unsigned minor_digits) {
   const std::string deductible = group["amount"].get<std::string>();
   TRY(const std::uint64_t amount, fhir::parse_amount(deductible, minor_digits));
-  for (const char* const key : {"tiers", "pre_existing_tiers"}) {
+  for (const auto& [key, of_case] :
+       {std::pair{"tiers", "ratios"}, {"pre_existing_tiers", "pre_existing_ratios"}}) {
     if (!group.contains(key) || group[key].empty()) continue;
     ProductJson& tiers = group[key];
     while (tiers.size() > 1) {
@@ -49,6 +50,8 @@ Result<void> move_first_tiers(ProductJson& group, unsigned minor_digits) {
           fhir::parse_amount(tiers[1]["above"].get<std::string>(), minor_digits));
       if (next > amount) break;
       tiers.erase(tiers.begin());
+      if (!group.contains("cases")) continue;
+      for (ProductJson& one : group["cases"]) one[of_case].erase(std::size_t{0});
     }
     tiers.front()["above"] = deductible;
   }

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <numeric>
 #include <set>
 
 #include "claims/uncompared_diagnosis.h"
+#include "contracts/adjudication/conditions/conditions.h"
 #include "node/claims/common/claim_questions.h"
 #include "node/insurance/pricing/tried_years.h"
 
@@ -90,10 +92,48 @@ contracts::Ruling accepting_ruling(const DecisionInput& input) {
   return out;
 }
 
+/// With the values of the missing facts that pay most, or else count the most expense.
+Decision accepted_decision(DecisionInput input) {
+  const std::vector<contracts::FactValues> choices = contracts::fact_choices(input);
+  if (choices.empty()) {
+    input.ruling = accepting_ruling(input);
+    return contracts::decide(input);
+  }
+  std::vector<Decision> all;
+  for (const contracts::FactValues& facts : choices) {
+    // The desk's other questions depend on the facts, and it asks them of a bill without a ruling.
+    contracts::ClaimPayload bill = input.payload;
+    contracts::BillContext& context = bill.context ? *bill.context : bill.context.emplace();
+    for (const contracts::FactValue& one : facts) contracts::set_fact(context.facts, one);
+    DecisionInput stated{
+        input.product, input.policy,    input.accumulators, bill, {}, input.invoices, nullptr, {},
+        input.engine,  input.settlement};
+    stated.ruling = accepting_ruling(stated);
+    stated.ruling->entries.facts = facts;
+    all.push_back(contracts::decide(stated));
+  }
+  return *std::ranges::max_element(all, {}, [](const Decision& one) {
+    std::uint64_t expense = 0;
+    for (const auto& line : contracts::expense_lines(one)) expense += line.amount;
+    return std::pair(one.granted(), expense);
+  });
+}
+
+void follow_relative(const Product& product, const SimulatedPolicy& relative,
+                     SimulatedPolicy& policy) {
+  if (relative.declined && !policy.declined) policy.declined = policy.accepted;
+  if (relative.declined) share_family_sums(product, *relative.declined, *policy.declined);
+  share_family_sums(product, relative.accepted, policy.accepted);
+}
+
 void count_reasons(const Decision& waiting, BillCounts& counts) {
   ++counts.adjuster;
   std::set<ReasonCode> codes;
-  for (const contracts::DecisionReason& reason : waiting.reasons) codes.insert(reason.code);
+  for (const contracts::DecisionReason& reason : waiting.reasons) {
+    codes.insert(reason.code);
+    if (reason.code == ReasonCode::fact_unknown)
+      counts.missing_facts.insert(static_cast<contracts::BillFact>(reason.detail));
+  }
   for (const ReasonCode code : codes) ++counts.reasons[code];
 }
 
@@ -152,8 +192,7 @@ void PolicySimulator::decide_bill(const Bill& bill, const contracts::ClaimPayloa
   if (decision.outcome != Outcome::payable) {
     count_reasons(decision, counts);
     if (!policy.declined) policy.declined = policy.accepted;
-    input.ruling = accepting_ruling(input);
-    decision = contracts::decide(input);
+    decision = accepted_decision(input);
   } else if (auto found = claims::uncompared_diagnosis(input, decision)) {
     ++counts.adjuster;
     ++counts.reasons[ReasonCode::diagnosis_unmapped];
@@ -171,7 +210,14 @@ std::vector<SimulatedPolicy> PolicySimulator::decide(std::span<const Bill> bills
                                                      std::span<contracts::ClaimPayload> payloads,
                                                      BillCounts& counts) const {
   std::vector<SimulatedPolicy> out;
-  for (std::size_t i = 0; i < bills.size(); ++i) {
+  std::vector<std::size_t> order(bills.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::sort(order, {}, [&](std::size_t i) {
+    return std::tuple(bills[i].discharged_day, bills[i].discharged_ms, bills[i].position);
+  });
+  std::map<std::pair<std::string_view, std::uint32_t>, std::size_t> places;  // by person and year
+  std::map<std::uint32_t, std::size_t> last_decided;                         // by year
+  for (const std::size_t i : order) {
     contracts::ClaimPayload& payload = payloads[i];
     if (bills[i].is_from_table()) {
       for (contracts::Diagnosis& one : payload.diagnoses) one.system = diagnosis_system_;
@@ -187,14 +233,17 @@ std::vector<SimulatedPolicy> PolicySimulator::decide(std::span<const Bill> bills
       if (last.from_day != first.from_day) years.push_back(last);
     }
     for (const contracts::PolicyFacts& days : years) {
-      auto policy = std::ranges::find_if(
-          out, [&](const SimulatedPolicy& one) { return one.days.from_day == days.from_day; });
-      if (policy == out.end()) policy = out.insert(out.end(), new_policy(days, bills[i]));
-      if (policy->premium_class) {
-        decide_bill(bills[i], payload, *policy, counts);
-      } else {
+      const std::size_t place =
+          places.try_emplace({bills[i].person, days.from_day}, out.size()).first->second;
+      if (place == out.size()) out.push_back(new_policy(days, bills[i]));
+      if (!out[place].premium_class) {
         ++counts.uninsured;
+        continue;
       }
+      std::size_t& last = last_decided.try_emplace(days.from_day, place).first->second;
+      if (last != place) follow_relative(product_, out[last], out[place]);
+      last = place;
+      decide_bill(bills[i], payload, out[place], counts);
     }
   }
   return out;

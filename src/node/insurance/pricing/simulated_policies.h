@@ -1,9 +1,10 @@
-/// The policies that one person would have under a design, and what they pay for the bills.
+/// The policies that one person or family would have under a design, and what they pay for the bills.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -29,6 +30,7 @@ struct BillCounts {
   std::uint64_t uninsured = 0;
   std::uint64_t waiting = 0;
   std::map<contracts::ReasonCode, std::uint64_t> reasons;  ///< of the adjusters' bills
+  std::set<contracts::BillFact> missing_facts;
 };
 
 /// Threads: decide() may run on several at once.
@@ -36,7 +38,7 @@ class PolicySimulator {
  public:
   explicit PolicySimulator(const Design& design);
 
-  /// `payloads` are those of one person's `bills`. The diagnoses of a table get a code system.
+  /// `payloads` are those of the `bills` of one person or family. The diagnoses of a table get a code system.
   std::vector<SimulatedPolicy> decide(std::span<const Bill> bills,
                                       std::span<contracts::ClaimPayload> payloads,
                                       BillCounts& counts) const;

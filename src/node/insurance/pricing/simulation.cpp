@@ -48,6 +48,7 @@ struct Tally {
     bills.uninsured += times * other.bills.uninsured;
     bills.waiting += times * other.bills.waiting;
     for (const auto& [code, count] : other.bills.reasons) bills.reasons[code] += times * count;
+    bills.missing_facts.insert(other.bills.missing_facts.begin(), other.bills.missing_facts.end());
     accepted.add(other.accepted, times);
     declined.add(other.declined, times);
     for (const auto rows : {&Tally::by_age, &Tally::by_size, &Tally::by_liability}) {
@@ -155,11 +156,15 @@ Report report_of(const Plan& plan, const Bills& read) {
   return out;
 }
 
-std::vector<std::span<const Bill>> by_person(const std::vector<Bill>& bills) {
+/// The bills of each family, and of each person who has none.
+std::vector<std::span<const Bill>> by_family(const std::vector<Bill>& bills) {
+  const auto belong_together = [](const Bill& a, const Bill& b) {
+    return a.person == b.person || (a.family != 0 && a.family == b.family);
+  };
   std::vector<std::span<const Bill>> out;
   out.reserve(bills.size());
   for (std::size_t begin = 0, end = 0; begin < bills.size(); begin = end) {
-    while (end < bills.size() && bills[end].person == bills[begin].person) ++end;
+    while (end < bills.size() && belong_together(bills[end], bills[begin])) ++end;
     out.push_back(std::span(bills).subspan(begin, end - begin));
   }
   return out;
@@ -175,7 +180,7 @@ struct ThreadResult {
 
 Result<Report> simulate(const Plan& plan, const Bills& bills, const Workers& workers) {
   const std::vector<PolicySimulator> simulators(plan.designs.begin(), plan.designs.end());
-  const std::vector<std::span<const Bill>> persons = by_person(bills.bills);
+  const std::vector<std::span<const Bill>> persons = by_family(bills.bills);
   std::vector<ThreadResult> results(workers.threads, {std::vector<Tally>(simulators.size())});
   workers.for_each(persons.size(), [&](std::size_t person, unsigned thread) {
     if (thread == 0) workers.progress("persons decided", person, persons.size());
@@ -209,13 +214,16 @@ Result<Report> simulate(const Plan& plan, const Bills& bills, const Workers& wor
     billed = add_limited(billed, result.billed);
   }
   out.billed_fen = scaled(billed, plan.weight_ppm, kMillion);
+  std::set<contracts::BillFact> missing;
   std::uint64_t largest = std::max(billed, out.billed_fen);
   for (std::size_t i = 0; i < simulators.size(); ++i) {
     Tally tally;
     for (const ThreadResult& result : results) tally.add(result.designs[i]);
     const DesignReport& one = out.designs.emplace_back(report_of(plan.designs[i], out, tally));
     largest = std::max({largest, tally.accepted.sum, one.paid_fen, one.premium_fen.value_or(0)});
+    missing.merge(tally.bills.missing_facts);
   }
+  for (const contracts::BillFact fact : missing) out.notes.push_back(missing_fact_warning(fact));
   if (largest > contracts::kExpenseMax) {
     return fail(Errc::bad_amount, "the sums are too large; check amounts, weight and insured");
   }

@@ -13,20 +13,25 @@ namespace baolian::node::pricing {
 /// Carries a decision into the sums of its year. It has only the sums that it looked at.
 void keep_sums(contracts::Accumulators& sums, const contracts::Decision& decision);
 
-/// One policy year for each person of a file.
+/// Takes over the running expenses of the groups with the scope family.
+void share_family_sums(const contracts::Product& product,
+                       const contracts::Accumulators& of_relative, contracts::Accumulators& sums);
+
+/// One policy year for each person of a file. All of them are one family.
 class TriedYears {
  public:
   /// Each year begins with `sums`.
   explicit TriedYears(std::vector<std::string> id_systems, contracts::Accumulators sums = {})
-      : id_systems_(std::move(id_systems)), first_sums_(std::move(sums)) {}
+      : id_systems_(std::move(id_systems)), first_sums_(std::move(sums)), last_sums_(first_sums_) {}
 
-  /// Decides on the person's next bill. `input.accumulators` is not used.
+  /// Decides on the next bill by order_of(). `input.accumulators` is not used.
   contracts::Decision decide(contracts::DecisionInput input);
   std::size_t persons() const { return sums_.size(); }
 
  private:
   std::vector<std::string> id_systems_;
   contracts::Accumulators first_sums_;
+  contracts::Accumulators last_sums_;  ///< of the person who had the last bill
   std::map<std::string, contracts::Accumulators> sums_;
 };
 

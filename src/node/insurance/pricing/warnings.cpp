@@ -62,6 +62,13 @@ bool follows_from_sum(const contracts::Product& product, const contracts::Liabil
                       std::string_view amount) {
   const contracts::DeductibleGroup* const group = product.find_group(one.group);
   const contracts::LiabilityTerms& terms = one.terms;
+  const auto needs_bills = [&](const contracts::Sublimit& sublimit) {
+    return sublimit.limits(one.id) && !sublimit.follows_from_payouts();
+  };
+  if (!one.when.empty() || (group != nullptr && !group->cases.empty()) ||
+      std::ranges::any_of(product.sublimits, needs_bills)) {
+    return false;
+  }
   return enum_name(one.base) == (amount == "open" ? "whole_bill" : amount) && group != nullptr &&
          group->scope == contracts::DeductibleScope::policy_year && one.covered.empty() &&
          terms.diagnoses.empty() && terms.diagnosis_list == CatalogId{} &&
@@ -70,7 +77,36 @@ bool follows_from_sum(const contracts::Product& product, const contracts::Liabil
           std::ranges::count(one.reports, contracts::BillKind::inpatient_discharge) > 0);
 }
 
+/// Terms of the product that these bills say nothing about.
+void warn_of_unused_terms(const contracts::Product& product, const std::vector<Bill>& bills,
+                          const auto& warn) {
+  if (product.has_family_deductible() && std::ranges::none_of(bills, &Bill::family)) {
+    warn(
+        "No bill names a family, so each person bears the whole family deductible and the payouts "
+        "are too low. Give the table a column family.");
+  }
+  if (product.covers_visits() && std::ranges::none_of(bills, &Bill::is_visit)) {
+    warn(
+        "The product covers ordinary visits, but no bill is one. A table tells them by its column "
+        "kind.");
+  }
+  const auto names_items = [](const contracts::Sublimit& one) { return !one.items.empty(); };
+  if (std::ranges::any_of(product.sublimits, names_items) &&
+      std::ranges::any_of(bills, &Bill::is_from_table)) {
+    warn(
+        "A table has no item codes, so sublimits of certain items cut nothing and the payouts may "
+        "be too high.");
+  }
+}
+
 }  // namespace
+
+std::string missing_fact_warning(contracts::BillFact fact) {
+  return fmt::format(
+      "WARNING: Some bills do not state the fact {0}. They count as waiting, and all accepted "
+      "takes the value that pays most. Give the table a column {0}.",
+      enum_name(fact));
+}
 
 std::vector<std::string> simulation_warnings(const Plan& plan, const Bills& read) {
   std::vector<std::string> out;
@@ -79,6 +115,7 @@ std::vector<std::string> simulation_warnings(const Plan& plan, const Bills& read
   const auto warn = [&](const std::string& text) {
     if (std::ranges::count(out, "WARNING: " + text) == 0) out.push_back("WARNING: " + text);
   };
+  for (const Design& design : plan.designs) warn_of_unused_terms(design.product, read.bills, warn);
   for (const std::string& answer : read.lab_answers) {
     const std::vector<std::string> parts = parts_of(answer, "/");
     warn(fmt::format("The laboratory's bills hold only each person's yearly sum of {}.", parts[0]));

@@ -12,4 +12,6 @@ namespace baolian::node::pricing {
 /// Each begins with "WARNING: ". The console translates them in simulation_warnings.tsx.
 std::vector<std::string> simulation_warnings(const Plan& plan, const Bills& read);
 
+std::string missing_fact_warning(contracts::BillFact fact);
+
 }  // namespace baolian::node::pricing
