@@ -12,5 +12,5 @@ baolian_test(baolian_adjudication_test LABEL unit
   SOURCES adjudication/bills.cpp adjudication/decision_test.cpp adjudication/explain_test.cpp
           adjudication/payout_test.cpp adjudication/engine4_test.cpp adjudication/carried_ruling_test.cpp adjudication/format3_test.cpp
           adjudication/report_check_test.cpp adjudication/codes_test.cpp adjudication/rules_test.cpp adjudication/ruling_test.cpp
-          adjudication/terms_test.cpp adjudication/engine5_test.cpp
+          adjudication/terms_test.cpp adjudication/engine5_test.cpp adjudication/engine6_test.cpp adjudication/format4_test.cpp
   LINK baolian::adjudication)

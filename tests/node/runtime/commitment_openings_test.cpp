@@ -91,6 +91,38 @@ TEST_CASE("openings: what a decision leaves is found by the commitments it leave
   }
 }
 
+TEST_CASE("decision files: only entered facts or a family need version 5", "[openings]") {
+  using namespace contracts;
+  KeptDecision kept = Case().kept;
+  kept.file.ruling = Ruling{ReviewDecision::accept, "checked", {.expenses = {{1, 500}}}};
+  kept.file.settlement.emplace().facts.grant.emplace();
+  const Bytes fourth = encode(
+      DecisionFile3{{}, kept.file, kept.file.ruling->entries, *kept.file.settlement, GrantFile{}});
+  CHECK(encode_decision_file(kept.file) == fourth);
+  CHECK((fourth.front() == 4 && kept.stored().front() == 4));
+  FactValues facts;
+  std::vector<PolicyId> family;
+  SECTION("facts") { facts = {{BillFact::settled, FactValue::kNo}, {BillFact::hospital_grade, 3}}; }
+  SECTION("facts alone") {
+    facts = {{BillFact::away, FactValue::kYes}};
+    kept.file.ruling->entries.expenses.clear();
+  }
+  SECTION("a family") { family = {ledger::test::numbered<PolicyId>(1)}; }
+  kept.file.ruling->entries.facts = facts;
+  kept.file.settlement->facts.grant->family = family;
+  Bytes sealed = encode_decision_file(kept.file);
+  CHECK((sealed.front() == 5 && kept.stored().front() == 5));
+  for (const DecisionFile& read : {decode_decision_file(sealed).value(),
+                                   KeptDecision::from_stored(kept.stored()).value().file}) {
+    CHECK(read.ruling->entries.facts == facts);
+    CHECK(read.settlement->facts.grant->family == family);
+    CHECK(encode_decision_file(read) == sealed);
+  }
+  CHECK_FALSE(decode<DecisionFile3>(sealed).has_value());
+  sealed.front() = 6;
+  CHECK(decode_decision_file(sealed).error().code == Errc::unknown_version);
+}
+
 TEST_CASE("openings: a forgotten decision leaves what others need", "[openings]") {
   const ledger::test::TemporaryDirectory directory;
   const auto store = LocalStore::open(directory.path() + "/local", key_of(7)).value();

@@ -94,6 +94,36 @@ TEST_CASE("local store: rows are found after a restart, in the order of their ke
   CHECK(next[0].value.reference == "500");
 }
 
+TEST_CASE("local store: tables with numbers above 255 keep their rows apart", "[node]") {
+  using Key = std::pair<ClaimId, TimeMs>;
+  const auto table_with = [](TableNumber number) {
+    return Table<Key, std::string>(number, "test", TableClass::work);
+  };
+  const std::vector<TableNumber> numbers{244, 254, 256 + 244, 510, 511};
+  const ClaimId claim = id_of<ClaimId>(255);
+  const Key first{claim, TimeMs{1}};
+  const Key second{claim, TimeMs{2}};
+  const Data data;
+  for (const TableNumber number : numbers) {
+    const auto store = data.open();
+    for (const Key& key : {second, first})
+      store->put(table_with(number), key, std::to_string(number));
+  }
+  const auto store = data.open();
+  for (const TableNumber number : numbers) {
+    const auto table = table_with(number);
+    CHECK(table_of(row_key(table, first)) == number);
+    CHECK(store->keys(table, std::nullopt, 9).value() == std::vector{first, second});
+    const auto rest = store->scan(table, first, 9).value();
+    REQUIRE(rest.size() == 1);
+    CHECK((rest[0].key == second && rest[0].value == std::to_string(number)));
+    CHECK(store->scan_of(table, claim)->size() == 2);
+    CHECK(store->keys_of(table, {claim}).value() == std::multimap<ClaimId, TimeMs>{first, second});
+    store->erase(table, first);
+    CHECK_FALSE(store->has(table, first));
+  }
+}
+
 TEST_CASE("local store: a row cannot take the place of another one", "[node]") {
   const Data data;
   const auto store = data.open();

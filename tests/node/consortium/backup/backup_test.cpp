@@ -17,6 +17,7 @@
 #include "node/consortium/maintenance/restore.h"
 #include "node/fixture.h"
 #include "node/load_checked.h"
+#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/runtime/base/node_keys.h"
 #include "node/runtime/store/old_files.h"
 #include "node/runtime/store/rejected_stays.h"
@@ -311,6 +312,8 @@ TEST_CASE("restore: rows that the local store lacks come back, and no others", "
     store->put(kPersons, claim, std::string("330200199001011234"));
     store->put(kPersons, other, std::string("330200199001015678"));
     store->put(kHeldPolicies, policy, note);
+    static_assert(kRepeatedPolicies.number > 255);
+    store->put(kRepeatedPolicies, policy, policy);
   }
   const std::string backup = hospital.backup().path;
   CHECK(hospital.damages(backup) == 0);
@@ -332,7 +335,9 @@ TEST_CASE("restore: rows that the local store lacks come back, and no others", "
   CHECK(LocalStore::open(path, hospital.key()).value()->has(kHeldPolicies, policy));
   fs::remove_all(path);
   REQUIRE(restore_missing(backup, hospital.config, {}, {}).has_value());
-  CHECK(LocalStore::open(path, hospital.key()).value()->has(kPersons, other));
+  const auto store = LocalStore::open(path, hospital.key()).value();
+  CHECK(store->has(kPersons, other));
+  CHECK(store->get(kRepeatedPolicies, policy).value() == policy);
 }
 
 TEST_CASE("restore: work comes back only if the store lacks the time of the backup", "[backup]") {
