@@ -217,6 +217,7 @@ Bytes treatment_of(const ClaimPayload& bill) {
   codes.diagnosis_codes = bill.additions.diagnosis_codes;
   Bytes out = encode(bill.admitted_day);
   append(out, encode(details));
+  append(out, encode(bill.kind()));
   append(out, encode(codes));
   for (const Diagnosis& one : bill.diagnoses) append(out, encode(one));
   return out;
@@ -254,14 +255,13 @@ std::optional<Ruling> carried_ruling(const DecisionInput& earlier, const Decisio
   }
   // Nothing says for which part of the bill a claim was declined.
   if (out.verdict != ReviewDecision::accept) return std::nullopt;
-  const bool has_entries = !out.entries.expenses.empty() || !out.entries.refused_items.empty() ||
-                           !out.entries.item_classes.empty();
-  if (input.engine >= 5 && has_entries &&
+  if (input.engine >= 5 && out.entries != RulingEntries{} &&
       treatment_of(earlier.payload) != treatment_of(input.payload))
     return std::nullopt;
   // An entered fact must not override what the correction states or shows.
-  if (!out.entries.facts.empty() &&
-      known_facts(earlier.payload, 0) != known_facts(input.payload, 0))
+  if (const FactValues now = known_facts(input.payload, 0);
+      !out.entries.facts.empty() && now != known_facts(earlier.payload, 0) &&
+      now != known_facts(earlier.payload, 0, out.entries.facts))
     return std::nullopt;
   const ComparedBill from(earlier);
   const ComparedBill to(input);

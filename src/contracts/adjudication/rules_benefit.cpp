@@ -69,6 +69,10 @@ std::uint64_t highest_benefit(const Product& product, const ClaimPayload& payloa
   known.cover_basis = CoverBasis::discharge;  // so that every day counts
   for (Liability& one : known.liabilities) {
     one.covered = one.not_covered = {};  // a supplement can add the item
+    // An adjuster can enter another fact.
+    std::erase_if(one.when, [](const FactValue& listed) {
+      return std::ranges::contains(kStatedFacts, listed.fact);
+    });
     if (std::ranges::count(terms.lists, one.terms.diagnosis_list, &UsedList::catalog) == 0) {
       one.terms.diagnosis_list = {};
     }

@@ -70,9 +70,24 @@ bool may_be_carried(const DecisionInput& input) {
          facts.grant->cause.kind != CauseKind::review;
 }
 
+bool depends_on(const Product& product, BillFact fact) {
+  const auto names_it = [&](const auto& term) { return find_fact(term.when, fact).has_value(); };
+  const auto has_case = [&](const DeductibleGroup& one) {
+    return std::ranges::any_of(one.cases, names_it);
+  };
+  return std::ranges::any_of(product.liabilities, names_it) ||
+         std::ranges::any_of(product.sublimits, names_it) ||
+         std::ranges::any_of(product.groups, has_case);
+}
+
 Result<void> check_entered_facts(const DecisionInput& published) {
   TRY(check_stated_facts(published.ruling->entries.facts));
   if (published.ruling->verdict != ReviewDecision::accept) return ok();
+  for (const FactValue& one : published.ruling->entries.facts) {
+    if (depends_on(published.product, one.fact)) continue;
+    return fail(Errc::bad_argument,
+                "no term of the product depends on the fact " + std::string(enum_name(one.fact)));
+  }
   const Product product = compared_product(published);
   const DecisionInput input = with_product(published, product);
   const std::set<BillFact> missing = missing_facts(input, assemble(input));

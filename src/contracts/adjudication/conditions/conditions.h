@@ -22,9 +22,18 @@ FactValues known_facts(const DecisionInput& input);
 /// The facts with which a decision was computed; empty if its product has no term of format 4.
 FactValues facts_of(const Decision& decision);
 
+/// "settled=no", as commands and routes write it.
+inline std::string fact_entry(const FactValue& one) {
+  return std::string(enum_name(one.fact)) + "=" + value_text(one);
+}
+
 /// All ways to enter the facts that the bill waits for, besides those of `input.ruling`. Empty if
 /// none is missing. Requires: as decide(); `input.invoices` is not used.
 std::vector<FactValues> fact_choices(const DecisionInput& input);
+
+/// Stands for an expense that is still to be computed for an adjuster, so sublimits cut its items.
+/// check_ruling() lets it into no decision.
+inline constexpr std::uint64_t kExpenseToCount = UINT64_MAX;
 
 /// By how much the sublimit with this number, from 1, cut the expense or the payout of a decision.
 struct SublimitCut {

@@ -41,7 +41,8 @@ std::vector<std::size_t> limited_items(const DecisionInput& input, const Assembl
     const std::size_t index = liability_of(input, one);
     if (dates.excludes(i) || one.is_refused || index == input.product.liabilities.size()) continue;
     const std::uint16_t id = input.product.liabilities[index].id;
-    if (sublimit.limits(id) && !entered_expense(input, id) &&
+    if (sublimit.limits(id) &&
+        entered_expense(input, id).value_or(kExpenseToCount) == kExpenseToCount &&
         (sublimit.items.empty() || has_code_in(sublimit.items, one.codes))) {
       out.push_back(i);
     }
