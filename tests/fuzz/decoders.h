@@ -69,15 +69,15 @@ using NodeMessages = TypeTable<
     node::KeyPartRequest, node::KeyPartReply, node::SamePersonRequest, node::SamePersonReply,
     node::EvaluatedForms, node::SignedByPerson, node::AccountRequest, node::AccountReply,
     node::AccountDetails, node::PreviewRequest, node::PreviewReply, node::PreviewQuestion,
-    node::PreviewAnswer, node::ReasonsRequest, node::ReasonsReply, node::ReasonsQuestion,
-    node::ReasonsAnswer, node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
-    node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
-    node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
-    node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathsQuestion,
-    node::DeathsAnswer, node::DeathsPage, node::AskedPayees, node::DeathReports,
-    node::ReportedDeaths, node::MisreportedRequest, node::MisreportedReply, node::FormQuestion,
-    node::FormAnswer, node::DeathFileQuestion, node::DeathFileAnswer, node::DebtQuestion,
-    node::DebtAnswer>;
+    node::PreviewQuestion3, node::PreviewAnswer, node::ReasonsRequest, node::ReasonsReply,
+    node::ReasonsQuestion, node::ReasonsAnswer, node::SettlementRequest, node::SettlementReply,
+    node::SettlementQuestion, node::SettlementAnswer, node::PreExistingRequest,
+    node::PreExistingReply, node::HistoryAnswer, node::PersonListRequest, node::PersonListReply,
+    node::PersonAnswerRequest, node::PersonAnswerReply, node::NameOfBill, node::NamedPatient,
+    node::DeathsQuestion, node::DeathsAnswer, node::DeathsPage, node::AskedPayees,
+    node::DeathReports, node::ReportedDeaths, node::MisreportedRequest, node::MisreportedReply,
+    node::FormQuestion, node::FormAnswer, node::DeathFileQuestion, node::DeathFileAnswer,
+    node::DebtQuestion, node::DebtAnswer>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

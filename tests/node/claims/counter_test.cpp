@@ -29,6 +29,7 @@ TEST_CASE("a preview tells an insurer only policy, days, kind and sums", "[count
   CHECK(field_names<PreviewRequest>() == "version request height sealed ");
   CHECK(field_names<PreviewQuestion>() ==
         "version policy first_day last_day kind invoices expenses corrects ");
+  CHECK(field_names<PreviewQuestion3>() == "version question facts order ");
   CHECK(field_names<contracts::InvoiceBalance>() == "balance ");
   // A hospital does not know the history, so it never sets is_pre_existing.
   CHECK(field_names<contracts::ExpenseLine>() == "invoice liability amount is_pre_existing ");

@@ -16,6 +16,9 @@ Result<Bytes> sealed_for(const Services& services, const InstitutionId& to, Byte
 template <typename Content>
 Result<Content> unsealed(const Services& services, BytesView sealed) {
   TRY(const crypto::Secret plain, crypto::open_sealed(services.keys.vault_encryption(), sealed));
+  if constexpr (std::same_as<Content, PreviewQuestion3>) {
+    if (const auto older = decode<PreviewQuestion>(plain.view())) return Content{{}, *older};
+  }
   return decode<Content>(plain.view());
 }
 
@@ -61,7 +64,7 @@ bool has_counter(const Services& services, const InstitutionId& id) {
 
 CounterExchange::CounterExchange(const Services& services, Answers answers)
     : services_(services), answers_(std::move(answers)) {
-  serve_sealed<PreviewQuestion>(services, kPreviewCall, answers_.preview);
+  serve_sealed<PreviewQuestion3>(services, kPreviewCall, answers_.preview);
   serve_sealed<ReasonsQuestion>(services, kReasonsCall,
                                 [this](const auto& from, const auto& question, Height) {
                                   return answers_.reasons(from, question);
@@ -73,8 +76,11 @@ CounterExchange::CounterExchange(const Services& services, Answers answers)
 }
 
 Result<PreviewAnswer> CounterExchange::ask(const InstitutionId& insurer,
-                                           const PreviewQuestion& question, Height recorded) {
-  return call_sealed<PreviewAnswer>(services_, kPreviewCall, insurer, encode(question), recorded);
+                                           const PreviewQuestion3& question, Height recorded) {
+  const bool has_more = !question.facts.empty() || question.order;
+  return call_sealed<PreviewAnswer>(services_, kPreviewCall, insurer,
+                                    has_more ? encode(question) : encode(question.question),
+                                    recorded);
 }
 
 Result<ReasonsAnswer> CounterExchange::ask(const InstitutionId& insurer,

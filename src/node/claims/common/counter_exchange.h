@@ -16,7 +16,7 @@ class CounterExchange {
   /// They get only questions of hospitals and pharmacies that may act. The text of an error goes to
   /// the asking institution.
   struct Answers {
-    std::function<Result<PreviewAnswer>(const InstitutionId&, const PreviewQuestion&, Height)>
+    std::function<Result<PreviewAnswer>(const InstitutionId&, const PreviewQuestion3&, Height)>
         preview;
     std::function<Result<ReasonsAnswer>(const InstitutionId&, const ReasonsQuestion&)> reasons;
     std::function<Result<SettlementAnswer>(const InstitutionId&, const SettlementQuestion&)>
@@ -28,7 +28,7 @@ class CounterExchange {
   /// Each returns: Errc::busy at once if no node of the institution is connected; Errc::timed_out
   /// after the time limit; Errc::rejected with the other node's reason. `recorded`: the block with
   /// the question of the hospital's member.
-  Result<PreviewAnswer> ask(const InstitutionId& insurer, const PreviewQuestion& question,
+  Result<PreviewAnswer> ask(const InstitutionId& insurer, const PreviewQuestion3& question,
                             Height recorded);
   Result<ReasonsAnswer> ask(const InstitutionId& insurer, const ReasonsQuestion& question,
                             std::uint64_t wait_ms);

@@ -82,6 +82,20 @@ struct PreviewQuestion {
   ADDED_FIELD(stay_expenses, "as in GrantFacts; since protocol version 4");
 };
 
+/// The same with what only cases and sublimits need. Without that, only `question` is sent.
+struct PreviewQuestion3 {
+  Version<3> version;
+  PreviewQuestion question;
+  contracts::FactValues facts{};
+  std::optional<contracts::BillOrder> order{};
+
+  FIELDS(PreviewQuestion3){
+      FIELD(question, "as in versions 1 and 2"),
+      FIELD(facts, set_of(contracts::kStatedFacts.size() + 1), "on which the grant depends"),
+      FIELD(order, "among the bills of its day; none = the last"),
+  };
+};
+
 struct PreviewAnswer {
   Version<1> version;
   bool needs_person = false;
@@ -110,7 +124,7 @@ struct ReasonsAnswer {
   std::vector<contracts::DecisionReason> reasons;
 
   FIELDS(ReasonsAnswer){
-      FIELD(reasons, set_of(kReasonsMax), "only report_differs has a detail"),
+      FIELD(reasons, set_of(kReasonsMax), "only report_differs and fact_unknown have a detail"),
   };
 };
 

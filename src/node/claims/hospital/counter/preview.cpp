@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
 #include "claims/self_pay.h"
 #include "claims/uncompared_diagnosis.h"
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/policy_year.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
@@ -19,6 +21,39 @@
 
 namespace baolian::node {
 namespace {
+
+/// Adds what the insurer needs to select and count the cases and sublimits for these expenses. The
+/// hospital has applied the other conditions, and the insurer knows the class.
+PreviewQuestion3 with_conditions(PreviewQuestion question, const contracts::Product& product,
+                                 const contracts::ClaimPayload& bill) {
+  constexpr std::size_t kDigitalInvoiceDigits = 20;
+  PreviewQuestion3 out{{}, std::move(question)};
+  std::set<contracts::BillFact> named;
+  bool has_terms = false;
+  const auto add = [&](const contracts::Condition& when) {
+    has_terms = true;
+    for (const contracts::FactValue& one : when) named.insert(one.fact);
+  };
+  for (const contracts::ExpenseLine& line : out.question.expenses) {
+    if (line.amount == 0) continue;
+    for (const contracts::Sublimit& one : product.sublimits) {
+      if (one.measure != contracts::SublimitMeasure::expense && one.limits(line.liability))
+        add(one.when);
+    }
+    if (const auto* group = product.find_group(product.find_liability(line.liability)->group)) {
+      for (const contracts::GroupCase& one : group->cases) add(one.when);
+    }
+  }
+  named.erase(contracts::BillFact::premium_class);
+  out.facts = contracts::known_facts(bill, 0);
+  std::erase_if(out.facts, [&](const auto& one) { return !named.contains(one.fact); });
+  // These terms make the order within a day count. A draft has no real invoice number yet.
+  contracts::BillOrder order = contracts::order_of(bill, out.question.corrects);
+  if (has_terms &&
+      (!order.invoice_code.empty() || order.invoice_number.size() == kDigitalInvoiceDigits))
+    out.order = std::move(order);
+  return out;
+}
 
 /// One preview while it goes from payer to payer.
 class PreviewRound {
@@ -99,6 +134,13 @@ class PreviewRound {
 
   /// Returns the decision of the engine if the insurer was asked.
   std::optional<contracts::Decision> judge(const Payer& payer, PreviewPayer& out) {
+    // This insurer has no reason to learn of an ordinary visit.
+    if (payer.product && !payer.product->covers_visits() &&
+        file_.payload.kind() == contracts::BillKind::outpatient) {
+      out.state = PreviewState::agreed;
+      out.pays_fen = 0;
+      return stop(out, {{"该产品不保障普通门急诊", "this product covers no ordinary visits"}});
+    }
     if (!payer.cover.may_program_read) {
       out.state = PreviewState::person_decides;
       return stop(out, kNoProgramMayRead);
@@ -150,18 +192,17 @@ class PreviewRound {
   void ask(const Payer& payer, const contracts::TermFacts& terms,
            std::vector<contracts::ExpenseLine> expenses, PreviewPayer& out) {
     const contracts::ClaimPayload& bill = file_.payload;
-    const auto answer =
-        parts_.exchange.ask(payer.cover.policy.insurer(),
-                            PreviewQuestion{{},
-                                            payer.cover.id,
-                                            bill.admitted_day,
-                                            bill.discharged_day,
-                                            bill.details.kind,
-                                            left_,
-                                            std::move(expenses),
-                                            corrects_,
-                                            stay_expenses_[payer.cover.policy.product]},
-                            recorded_);
+    const PreviewQuestion question{{},
+                                   payer.cover.id,
+                                   bill.admitted_day,
+                                   bill.discharged_day,
+                                   bill.details.kind,
+                                   left_,
+                                   std::move(expenses),
+                                   corrects_,
+                                   stay_expenses_[payer.cover.policy.product]};
+    const auto answer = parts_.exchange.ask(
+        payer.cover.policy.insurer(), with_conditions(question, file_.product, bill), recorded_);
     if (!answer) {
       const Error& error = answer.error();
       if (error.code == Errc::busy) return set_reason(out, kInsurerOffline);

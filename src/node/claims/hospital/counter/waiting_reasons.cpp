@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "contracts/adjudication/conditions/explain_conditions.h"
 #include "contracts/adjudication/explain_words.h"
 #include "contracts/calendar.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -70,6 +71,9 @@ constexpr auto kWaitingWords = std::to_array<WaitingWords>({
      {"开方机构不在该产品的指定机构名单内", "the prescriber is not in the product's list"}},
     {ReasonCode::item_not_listed,
      {"有药品或项目不在该产品的目录内", "an item is not in the product's list"}},
+    {ReasonCode::fact_unknown,
+     {"赔付取决于{}，账单未载明，由理赔员核定；也可更正账单予以注明",
+      "the payout depends on {}; an adjuster decides, unless a corrected bill states it"}},
 });
 
 const contracts::Words* waiting_words(ReasonCode code) {
@@ -77,7 +81,9 @@ const contracts::Words* waiting_words(ReasonCode code) {
   return found == kWaitingWords.end() ? nullptr : &found->words;
 }
 
-std::string difference_name(std::uint32_t detail) {
+std::string detail_name(const contracts::DecisionReason& reason, contracts::Language language) {
+  const std::uint32_t detail = reason.detail;
+  if (reason.code == ReasonCode::fact_unknown) return contracts::fact_name(detail, language);
   constexpr auto kNames = enum_names(contracts::ReportDifference{});
   return detail < kNames.size() ? std::string(kNames[detail]) : std::to_string(detail);
 }
@@ -89,7 +95,9 @@ std::vector<contracts::DecisionReason> reasons_for_hospital(
   std::set<contracts::DecisionReason> out;
   for (const contracts::DecisionReason& one : reasons) {
     if (waiting_words(one.code) == nullptr || out.size() == ReasonsAnswer::kReasonsMax) continue;
-    out.insert({one.code, one.code == ReasonCode::report_differs ? one.detail : 0});
+    const bool has_detail =
+        one.code == ReasonCode::report_differs || one.code == ReasonCode::fact_unknown;
+    out.insert({one.code, has_detail ? one.detail : 0});
   }
   return {out.begin(), out.end()};
 }
@@ -98,9 +106,10 @@ std::optional<CounterText> waiting_text(const std::vector<contracts::DecisionRea
   CounterText out;
   for (const contracts::DecisionReason& one : reasons_for_hospital(reasons)) {
     const contracts::Words& words = *waiting_words(one.code);
-    const std::string name = difference_name(one.detail);
-    out.zh += (out.zh.empty() ? "" : "；") + contracts::filled(words.zh, {name});
-    out.en += (out.en.empty() ? "" : "; ") + contracts::filled(words.en, {name});
+    out.zh += (out.zh.empty() ? "" : "；") +
+              contracts::filled(words.zh, {detail_name(one, contracts::Language::zh)});
+    out.en += (out.en.empty() ? "" : "; ") +
+              contracts::filled(words.en, {detail_name(one, contracts::Language::en)});
   }
   return out.en.empty() ? std::nullopt : std::optional(out);
 }

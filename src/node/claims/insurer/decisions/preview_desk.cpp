@@ -49,22 +49,24 @@ bool allows_preview(const Services& services, const PolicyId& id,
   return out;
 }
 
-/// Puts the bill into the replay of its year. A new bill counts as the last one of its day.
+/// Puts the bill into the replay of its year. Without an order, a new bill is the last of its day.
 Result<PreviewAnswer> preview_grant(const Services& services, const PublicContents& contents,
                                     const contracts::Product& terms, const InstitutionId& hospital,
-                                    const PreviewQuestion& question) {
+                                    const PreviewQuestion3& asked) {
+  const PreviewQuestion& question = asked.question;
   auto opened = open_policy_year(services, contents, question.policy);
   if (!opened) return fail(Errc::busy, "the sums of the policy year cannot be read");
   TRY(const auto holds, holds_of_year(services, *opened));
   if (!holds.empty()) return PreviewAnswer{{}, true, {}};
-  contracts::YearBill bill{
-      {}, {question.last_day, "\xff"}, std::make_shared<const contracts::Product>(terms), {}, {}};
+  contracts::YearBill bill{{}, {question.last_day, "\xff"}, {}, {}, {}};
   for (const auto& [id, claim] : claims::claims_of_stay(services.state(), question.corrects)) {
     const contracts::YearBill* const standing = opened->find(id);
     if (standing != nullptr && claim.policy == question.policy && claim.reporter == hospital)
       bill = *standing;
   }
   const contracts::Decision before = bill.decision;
+  bill.product = std::make_shared<const contracts::Product>(terms);
+  bill.order = asked.order.value_or(bill.order);
   bill.order.discharged_day = question.last_day;
   bill.invoices = question.invoices;
   bill.stay_expenses = question.stay_expenses;
@@ -109,7 +111,8 @@ bool PreviewAllowance::take(const Questions& recorded, const PolicyId& policy, T
 }
 
 Result<PreviewAnswer> PreviewDesk::answer(const InstitutionId& hospital,
-                                          const PreviewQuestion& question, Height recorded) {
+                                          const PreviewQuestion3& asked, Height recorded) {
+  const PreviewQuestion& question = asked.question;
   const ledger::StateReader& state = services_.state();
   // By block time alone: this machine's clock may be wrong, and the question has just made a block.
   const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
@@ -136,8 +139,11 @@ Result<PreviewAnswer> PreviewDesk::answer(const InstitutionId& hospital,
   if (std::ranges::any_of(question.invoices, is_huge)) {
     return fail(Errc::bad_argument, "an invoice is beyond what the program computes");
   }
-  return preview_grant(services_, contents_, product.for_class(policy->premium_class), hospital,
-                       question);
+  contracts::FactValues facts = asked.facts;
+  contracts::set_fact(facts, {contracts::BillFact::premium_class, policy->premium_class});
+  return preview_grant(services_, contents_,
+                       product.for_class(policy->premium_class).for_bill(facts, question.last_day),
+                       hospital, asked);
 }
 
 }  // namespace baolian::node

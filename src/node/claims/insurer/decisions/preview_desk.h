@@ -51,7 +51,7 @@ class PreviewDesk {
 
   /// Returns: Errc::not_authorized without an own policy on these days, an effective consent or a
   /// recorded question; Errc::bad_argument for expenses that do not fit the product.
-  Result<PreviewAnswer> answer(const InstitutionId& hospital, const PreviewQuestion& question,
+  Result<PreviewAnswer> answer(const InstitutionId& hospital, const PreviewQuestion3& asked,
                                Height recorded);
 
  private:
