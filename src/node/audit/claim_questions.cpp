@@ -153,6 +153,7 @@ Result<v1::AuditedDecision> recompute_decision(const Services& services,
   TRY(const auto stated, check_stated_facts(services, contents, file, content, kept.file));
   add_decision_checks(opened, stated);
   out.recomputed_fen = again.payable;
+  opened.terms = applied_terms(file.product, again);
   const auto ruling = claims::with_named_diagnoses(file.input({}, {}, kept.file.ruling));
   const std::string reason = ruling ? ruling->reason : std::string();
   const auto explain = [&](contracts::Language language) {
@@ -180,12 +181,15 @@ Result<v1::OpenEscrows::Out> show_escrows(EscrowExchange& escrows, const ApiCall
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   TRY(log_reader(services, call.member, id));
+  const auto file = case_without_bill(services, call.node.contents, id);
   for (const PostedDecision& posted : asked.decided) {
     const ClaimsDecide& content = posted.content;
     TRY(const Bytes sealed, escrows.fetch(*claim, content.decision, content.escrow));
     v1::EscrowedDecision one{.number = content.number, .deciders = deciders_of(posted)};
     if (const auto kept = open_escrow(services.keys.vault_encryption(), sealed)) {
       TRY(one.opened, opened_escrow(claim->policy, content, *kept));
+      TRY(const auto decision, decode<contracts::Decision>(kept->file.decision));
+      if (file) one.opened->terms = applied_terms(file->product, decision);
       if (in.openings) one.opened->opening = decision_opening(*kept);
     } else {
       one.sealed_base64 = crypto::base64_encode(sealed);

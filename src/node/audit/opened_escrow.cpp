@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/adjudication/conditions/conditions.h"
 #include "node/claims/insurer/payments/decision_json.h"
 #include "node/claims/years/recompute.h"
 
@@ -29,6 +30,7 @@ void add_entries(v1::EscrowRuling& out, const contracts::RulingEntries& entries)
   }
   for (const auto& one : entries.expenses)
     rows(out.expenses).push_back({one.liability, one.amount});
+  out.facts = facts_answer(entries.facts);
 }
 
 }  // namespace
@@ -60,6 +62,7 @@ Result<v1::OpenedEscrow> opened_escrow(const PolicyId& policy,
                        .rule_set = decision.rule_set,
                        .not_run = {"the engine decides the same to the last byte"},
                        .holds = std::ranges::all_of(checks, &Recomputation::Check::holds)};
+  out.facts = facts_answer(contracts::facts_of(decision));
   for (const auto& line : decision.lines) out.lines.push_back(escrow_line(line));
   for (const auto& check : checks) out.checks.push_back({check.what, check.holds});
   if (const auto& own = kept.file.settlement) out.pre_existing = own->facts.terms.is_pre_existing;

@@ -5,6 +5,12 @@ import json
 from support.network import bundles
 
 
+def state_facts(bundle, facts):
+    parts = [{"url": name, "valueCode": value} for name, value in facts.items()]
+    bundles.resources(bundle, "Encounter")[0].setdefault("extension", []).append({"url": bundles.EXTENSIONS + "bill-facts", "extension": parts})
+    return bundle
+
+
 def report(net, number, person, items, basic=0):
     """Reports a stay of which basic insurance paid `basic`. With a number that was used before, it is a correction."""
     stay = bundles.stay(number, person, items, ("C34.900", "肺恶性肿瘤"))

@@ -141,7 +141,11 @@ void print_decision(const Profile& profile, const json& decision, const std::str
   }
   if (const auto ruling = decision.find("ruling"); ruling != decision.end()) {
     print_filled(*ruling, "  a person of the insurer ruled: {verdict}, {reason}\n");
+    if (ruling->contains("facts")) fmt::print("  and entered: {}\n", listed((*ruling)["facts"]));
   }
+  if (decision.contains("facts")) fmt::print("  facts: {}\n", listed(decision["facts"]));
+  for (const json& one : decision.value("terms", json::array()))
+    fmt::print("  {}\n", text_at(one, ("text_" + language).c_str()));
   for (const json& reason : decision["reasons"]) {
     print_filled(reason, "  reason: {code} ({detail:d})\n");
   }

@@ -5,6 +5,8 @@
 
 #include "claims/relayed_numbers.h"
 #include "cli/runtime/output.h"
+#include "contracts/adjudication/conditions/conditions.h"
+#include "contracts/adjudication/conditions/explain_conditions.h"
 #include "crypto/base64.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
@@ -108,9 +110,10 @@ std::string diagnoses_text(const ClaimPayload& bill, const Words& say) {
       rows);
 }
 
-std::string kind_text(contracts::ReportKind kind, const Words& say) {
-  if (kind == contracts::ReportKind::pharmacy_sale) return say("pharmacy sale", "药店购药");
-  if (kind == contracts::ReportKind::therapy_course) return say("therapy course", "疗程治疗");
+std::string kind_text(contracts::BillKind kind, const Words& say) {
+  if (kind == contracts::BillKind::outpatient) return say("ordinary visit", "普通门急诊");
+  if (kind == contracts::BillKind::pharmacy_sale) return say("pharmacy sale", "药店购药");
+  if (kind == contracts::BillKind::therapy_course) return say("therapy course", "疗程治疗");
   return say("special outpatient visit", "特病门诊");
 }
 
@@ -206,8 +209,12 @@ json item_json(const ClaimPayload& bill, std::size_t index) {
   return out;
 }
 
-json details_json(const contracts::BillDetails& details) {
-  json out = {{"kind", enum_name(details.kind)}, {"interim", details.is_interim}};
+json details_json(const ClaimPayload& bill) {
+  const contracts::BillDetails& details = bill.details;
+  json out = {{"kind", enum_name(bill.kind())}, {"interim", details.is_interim}};
+  if (bill.is_handed_in()) out["handed_in"] = true;
+  for (const contracts::FactValue& one : bill.context.value_or(contracts::BillContext{}).facts)
+    out["facts"].push_back(contracts::fact_entry(one));
   if (const auto& one = details.registration) {
     out["registration"] = {{"number", one->number}, {"code", one->code}};
   }
@@ -292,6 +299,13 @@ std::string payout_change_text(const json& decision, const std::string& currency
   return out + "\n" + grant_text(decision, currency);
 }
 
+std::string bill_facts_text(const json& bill) {
+  json out = bill.value("facts", json::array());
+  if (bill.value("handed_in", false)) out.insert(out.begin(), "handed in");
+  out.insert(out.begin(), text_at(bill, "kind"));
+  return listed(out);
+}
+
 BillMoney bill_money(const Context& context) {
   const auto genesis = context.genesis();
   return genesis ? BillMoney{genesis->currency, genesis->minor_digits} : BillMoney{};
@@ -324,7 +338,14 @@ std::string bill_text(const ClaimPayload& bill, const BillMoney& money,
     out += line(say("source record", "原始报文记录"), id);
   const contracts::BillDetails& details = bill.details;
   if (details.kind != contracts::ReportKind::inpatient_discharge) {
-    out += line(say("kind", "类型"), kind_text(details.kind, say));
+    out += line(say("kind", "类型"), kind_text(bill.kind(), say));
+  }
+  if (bill.is_handed_in()) out += line(say("invoice handed in", "零星报销票据"), say("yes", "是"));
+  for (const contracts::FactValue& one : bill.context.value_or(contracts::BillContext{}).facts) {
+    out += line(
+        say("stated", "账单载明"),
+        contracts::facts_text({}, {one}, {one},
+                              say.chinese ? contracts::Language::zh : contracts::Language::en));
   }
   if (details.is_interim) out += line(say("interim bill", "中途结算"), say("yes", "是"));
   if (!details.settlement_number.empty()) {
@@ -377,7 +398,7 @@ json bill_json(const ClaimPayload& bill, const BillMoney& money) {
               {"invoices", invoices},
               {"items", items},
               {"problems", problems}};
-  out.update(details_json(bill.details));
+  out.update(details_json(bill));
   if (const auto sources = relayed_sources(bill); !sources.empty()) out["source_records"] = sources;
   return out;
 }

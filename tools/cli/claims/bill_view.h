@@ -30,6 +30,9 @@ std::string bill_text(const contracts::ClaimPayload& bill, const BillMoney& mone
 /// Amounts are whole minor units; what the bill does not say is absent.
 nlohmann::json bill_json(const contracts::ClaimPayload& bill, const BillMoney& money);
 
+/// The members `kind`, `handed_in` and `facts` of an answer: "outpatient, settled=no".
+std::string bill_facts_text(const nlohmann::json& bill);
+
 /// A line with the bill's version, the difference, the payee and the kept part of a decision in an
 /// answer. Empty for a first decision on a first bill that is paid by bank.
 std::string payout_change_text(const nlohmann::json& decision, const std::string& currency);

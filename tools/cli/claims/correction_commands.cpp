@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/claims/bill_view.h"
 #include "cli/claims/desk_commands.h"
 #include "cli/runtime/route_command.h"
 #include "formats/input/table.h"
@@ -35,6 +36,8 @@ void print_bill_changes(const json& answer) {
     if (before[day] != after[day])
       table.add_row({day, "changed", text_at(before, day), text_at(after, day)});
   }
+  if (bill_facts_text(before) != bill_facts_text(after))
+    table.add_row({"kind and facts", "changed", bill_facts_text(before), bill_facts_text(after)});
   for (const json& one : answer["invoices"]) {
     table.add_row({"invoice " + text_at(one, "number"), text_at(one, "change"),
                    amount(one, "before_fen"), amount(one, "after_fen")});

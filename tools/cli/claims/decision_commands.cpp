@@ -224,6 +224,8 @@ void print_recomputed(const json& answer) {
                money(number_at(decision, "payable_fen"), currency),
                money(number_at(decision, "recomputed_fen"), currency));
     fmt::print("{}", payout_change_text(decision, currency));
+    if (decision.contains("entered_facts"))
+      fmt::print("  an adjuster entered: {}\n", listed(decision["entered_facts"]));
     for (const auto& check : decision["checks"]) {
       fmt::print("  {} {}\n", check.value("holds", false) ? "ok    " : "FAILED",
                  text_at(check, "what"));

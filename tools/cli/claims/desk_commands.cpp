@@ -29,6 +29,8 @@ std::string review_flags(const json& ruling, const BillMoney& unit) {
   for (const json& one : ruling.value("diagnoses", json::array())) {
     out += fmt::format("--diagnosis '{}' ", one.get<std::string>());
   }
+  for (const json& one : ruling.value("facts", json::array()))
+    out += fmt::format("--fact {} ", one.get<std::string>());
   for (const json& one : ruling["item_classes"]) {
     out += fmt::format("--set-class {}={} ", number_at(one, "item") + 1, text_at(one, "class"));
   }
@@ -54,6 +56,7 @@ void print_compared_bill(const json& bill, const BillMoney& unit) {
   };
   print_filled(bill, "stay {encounter}, {admitted} to {discharged}");
   fmt::print("; diagnoses: {}\n", listed(bill["diagnoses"], "none"));
+  fmt::print("{}\n", bill_facts_text(bill));
   input::Table table({{"item"}, {"code"}, {"class"}, {"amount", input::Align::right}});
   for (const json& one : bill["items"]) {
     table.add_row({text_at(one, "name"), text_at(one, "code"), text_at(one, "class"),
@@ -127,6 +130,21 @@ void print_candidates(const json& diagnosis, const BillMoney& unit) {
   fmt::print("\ndiagnosis: {}\n{}", text_at(diagnosis, "code"), table.text());
 }
 
+void print_fact_choices(const json& answer, const BillMoney& unit) {
+  input::Table table(
+      {{"facts"}, {"pays", input::Align::right}, {"options of 'claim review'"}, {"note"}});
+  for (const json& one : answer["fact_choices"]) {
+    if (!one.contains("payout")) {
+      table.add_row({listed(one["facts"]), "-", "", text_at(one, "obstacle")});
+      continue;
+    }
+    table.add_row({listed(one["facts"]), choice_payout(one["payout"], unit),
+                   review_flags(one["payout"]["ruling"], unit),
+                   one.value("has_questions", false) ? "further questions follow" : ""});
+  }
+  fmt::print("\nthe bill: {}\n{}", bill_facts_text(answer["bill"]), table.text());
+}
+
 void print_claim_options(const json& answer, const BillMoney& unit) {
   print_filled(answer,
                answer.contains("unpaid") ? "claim {claim}: {unpaid}" : "claim {claim}: {state}");
@@ -137,6 +155,7 @@ void print_claim_options(const json& answer, const BillMoney& unit) {
   print_claim_flags(answer, unit);
   for (const json& doubt : answer["doubts"]) print_filled(doubt, "- {text_en}\n");
   print_similar_bills(answer, unit);
+  if (answer.contains("fact_choices")) print_fact_choices(answer, unit);
   const json ambiguous = answer.value("ambiguous_diagnoses", json::array());
   for (const json& diagnosis : ambiguous) print_candidates(diagnosis, unit);
   for (const json& question : answer["questions"]) {
@@ -181,7 +200,8 @@ void add_claim_options(CLI::App& group, Context& context) {
        "41d0…\n  baolian "
        "claim options 41d0… --answer C",
        {{"claim", "--answer=answers: to the first question; repeated, to the next ones",
-         "--diagnosis=diagnoses: CODE=CANDIDATE: the questions if it means this"}}},
+         "--diagnosis=diagnoses: CODE=CANDIDATE: the questions if it means this",
+         "--fact=facts: FACT=VALUE: the questions if this is entered"}}},
       [&context](const json& answer) { print_claim_options(answer, bill_money(context)); });
 
   add_command<v1::ListSignedProposals>(

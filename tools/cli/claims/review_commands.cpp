@@ -39,6 +39,7 @@ struct ReviewOptions {
   std::vector<std::string> refused_items;
   std::vector<std::string> expenses;
   std::vector<std::string> diagnoses;
+  std::vector<std::string> facts;
   std::string pre_existing;
   std::string proposal;
   std::string language = "zh";
@@ -81,8 +82,10 @@ Result<Entry> read_item_entry(const std::string& text, const char* option, const
 
 /// The ruling as the API takes it.
 Result<v1::RulingInput> ruling_body(const ReviewOptions& options, const BillMoney& money) {
-  v1::RulingInput out{
-      .verdict = options.verdict, .reason = options.reason, .diagnoses = options.diagnoses};
+  v1::RulingInput out{.verdict = options.verdict,
+                      .reason = options.reason,
+                      .diagnoses = options.diagnoses,
+                      .facts = options.facts};
   if (!options.pre_existing.empty()) out.pre_existing = options.pre_existing == "yes";
   for (const std::string& text : options.item_classes) {
     TRY(const Entry one, read_item_entry(text, "--set-class", "ITEM=CLASS, such as 3=C"));
@@ -366,6 +369,9 @@ void add_entries(CLI::App& command, ReviewOptions& options) {
   add("--diagnosis", options.diagnoses,
       "CODE=CANDIDATE: what an ambiguous diagnosis means, as 'claim options' lists\n"
       "it; may be repeated");
+  add("--fact", options.facts,
+      "FACT=VALUE: a fact of the bill on which the terms depend, as 'claim options'\n"
+      "lists it; may be repeated");
   add("--expense", options.expenses,
       "COVERAGE=AMOUNT: the expense to count for a coverage, after what others\n"
       "paid; deductible and limits apply; may be repeated");
@@ -392,6 +398,7 @@ void add_review(CLI::App& group, Context& context) {
       "Examples:\n"
       "  baolian claim review 41d0… --reason 诊断已人工核对 --preview\n"
       "  baolian claim review 41d0… --reason 已核对病历 --diagnosis K80.200=K80.500\n"
+      "  baolian claim review 41d0… --reason 已向医院核实 --fact settled=no\n"
       "  baolian claim review 41d0… --reason 已核对发票 --set-class 3=C --refuse-item 5=整形项目\n"
       "  baolian claim review 41d0… --reason 属于特定药品目录 --expense 2=50000.00\n"
       "  baolian claim review 41d0… --verdict decline --reason 不属于保障范围\n"

@@ -33,7 +33,8 @@ RECORD(EscrowRuling,
     (std::string, reason, "for the person"),
     (Omitted<std::vector<RuledClass>>, item_classes, "instead of the classes on the bill"),
     (Omitted<std::vector<RuledRefusal>>, refused_items, "that nothing is paid for"),
-    (Omitted<std::vector<RuledExpense>>, expenses, "by coverage"));
+    (Omitted<std::vector<RuledExpense>>, expenses, "by coverage"),
+    (Omitted<std::vector<std::string>>, facts, "FACT=VALUE for each entered fact"));
 
 RECORD(DecisionOpening,
     (std::string, decision, "its canonical bytes"),
@@ -49,6 +50,8 @@ RECORD(OpenedEscrow,
     (bool, holds, "all checks hold"),
     (Omitted<EscrowRuling>, ruling, "if an adjuster made one"),
     (Omitted<bool>, pre_existing, "whether the disease counted as pre-existing"),
+    (Omitted<std::vector<std::string>>, facts, "FACT=VALUE for each fact that the engine used"),
+    (Omitted<std::vector<AppliedTerm>>, terms, "the cases and sublimits that applied"),
     (Omitted<DecisionOpening>, opening, "if `openings` was given"));
 
 RECORD(EscrowedDecision,

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <deque>
+#include <ranges>
 #include <set>
 #include <string>
 #include <tuple>
 
 #include "contracts/adjudication/bill.h"
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/terms.h"
 
 namespace baolian::node::desk {
@@ -149,6 +151,8 @@ std::vector<contracts::Expense> expense_by_liability(const DecisionInput& input,
 void count_expenses(DecisionInput input, std::size_t first, contracts::Ruling& ruling) {
   input.ruling = ruling;
   if (!contracts::check_ruling(input)) return;
+  for (auto& one : input.ruling->entries.expenses | std::views::drop(first))
+    one.amount = contracts::kExpenseToCount;
   const Compared compared(input);
   if (!contracts::amounts_computable(compared.input, compared.bill)) return;
   std::deque<contracts::Item> lines;
@@ -188,6 +192,7 @@ std::vector<contracts::DecisionReason> all_doubts(const DecisionInput& input) {
   contracts::check_enrolment(compared.input, found);
   contracts::check_returns(compared.input, compared.bill, found);
   contracts::check_policy_terms(compared.input, compared.bill, found);
+  contracts::check_facts(compared.input, compared.bill, found);
   found.papers.insert(found.papers.end(), found.persons.begin(), found.persons.end());
   return found.papers;
 }

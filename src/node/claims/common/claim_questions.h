@@ -33,7 +33,7 @@ struct Question {
 /// All doubts. A decision that asks for papers does not name those that need a person.
 std::vector<contracts::DecisionReason> all_doubts(const contracts::DecisionInput& input);
 
-/// At least one question. `input` has no ruling.
+/// At least one question. A ruling of `input` has only facts.
 std::vector<Question> questions_about(const contracts::DecisionInput& input);
 
 /// Adds the answers to what the adjuster entered, which takes precedence. Requires: one answer for

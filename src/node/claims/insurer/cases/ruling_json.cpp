@@ -40,6 +40,15 @@ Result<RulingEntries> read_entries(const v1::RulingInput& in) {
     const auto liability = static_cast<std::uint16_t>(one.liability);
     out.expenses.push_back({liability, one.amount_fen});
   }
+  for (const std::string_view text : in.facts) {
+    const std::size_t equals = text.find('=');
+    TRY(const auto one,
+        contracts::read_stated_fact(text.substr(0, equals),
+                                    equals == text.npos ? "" : text.substr(equals + 1)));
+    out.facts.push_back(one);
+  }
+  TRY(contracts::check_stated_facts(out.facts));
+  std::ranges::sort(out.facts);
   std::sort(out.item_classes.begin(), out.item_classes.end());
   std::sort(out.refused_items.begin(), out.refused_items.end());
   std::sort(out.expenses.begin(), out.expenses.end());

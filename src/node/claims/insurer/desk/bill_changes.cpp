@@ -18,7 +18,8 @@ v1::VersionSums version_sums(const ClaimPayload& bill) {
   return {.total_fen = contracts::billed_total(bill),
           .public_fen = paid_by_public_funds(bill),
           .admitted = contracts::civil_date_text(bill.admitted_day),
-          .discharged = contracts::civil_date_text(bill.discharged_day)};
+          .discharged = contracts::civil_date_text(bill.discharged_day),
+          .context = bill_facts_answer(bill)};
 }
 
 std::vector<v1::InvoiceChange> invoice_changes(const ClaimPayload& before,

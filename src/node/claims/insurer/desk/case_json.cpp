@@ -18,7 +18,7 @@ namespace {
 /// Adds what only bills of protocol version 3 state.
 void add_bill_details(const contracts::ClaimPayload& bill, v1::CaseBill& out) {
   const contracts::BillDetails& details = bill.details;
-  out.kind = enum_name(details.kind);
+  out.context = bill_facts_answer(bill);
   out.interim = details.is_interim;
   out.other_funds_fen = contracts::public_settlement(bill).other_funds;
   if (const auto& one = details.registration) {
@@ -94,6 +94,13 @@ std::uint64_t paid_by_public_funds(const contracts::ClaimPayload& bill) {
   return out;
 }
 
+v1::BillFacts bill_facts_answer(const contracts::ClaimPayload& bill) {
+  v1::BillFacts out{.kind = std::string(enum_name(bill.kind()))};
+  if (bill.context) out.facts = facts_answer(bill.context->facts);
+  if (bill.is_handed_in()) out.handed_in = true;
+  return out;
+}
+
 v1::CaseBill bill_answer(const CaseFile& file) {
   const contracts::ClaimPayload& bill = file.payload;
   const contracts::DecisionInput input = file.input({}, {}, std::nullopt);
@@ -141,8 +148,10 @@ v1::CaseTerms terms_answer(const contracts::Product& product) {
 }
 
 v1::ShownRuling ruling_answer(const contracts::Ruling& ruling) {
-  v1::ShownRuling out{
-      .verdict = ruling.verdict, .reason = ruling.reason, .pre_existing = ruling.is_pre_existing};
+  v1::ShownRuling out{.verdict = ruling.verdict,
+                      .reason = ruling.reason,
+                      .pre_existing = ruling.is_pre_existing,
+                      .facts = facts_answer(ruling.entries.facts)};
   for (const auto& one : ruling.entries.item_classes) {
     out.item_classes.push_back({one.item, std::string(enum_name(one.catalogue_class))});
   }
@@ -174,7 +183,14 @@ v1::CasePayout case_payout(const CaseFile& file, const contracts::DecisionInput&
   v1::CasePayout out{.outcome = std::string(enum_name(decision.outcome)),
                      .amounts = {payout_answer(decision, payee), bill_version},
                      .paid_before_fen = decision.before.total_paid,
-                     .lines = liability_payouts(decision)};
+                     .lines = liability_payouts(decision),
+                     .terms = applied_terms(file.product, decision)};
+  const contracts::Product used = contracts::product_of_decision(file.product, decision);
+  for (v1::LiabilityPayout& line : out.lines) {
+    const auto* group = used.find_group(used.liabilities.at(line.liability - 1).group);
+    if (group != nullptr && group->applied_case > 0)
+      line.deductible_fen = contracts::nothing_below(*group);
+  }
   if (input.ruling) out.ruling = ruling_answer(*claims::with_named_diagnoses(input));
   if (decision.outcome == contracts::Outcome::payable &&
       bill_version == file.claim.payload.version) {

@@ -10,6 +10,7 @@ namespace baolian::node::desk {
 std::uint64_t paid_by_public_funds(const contracts::ClaimPayload& bill);
 
 /// The bill with the lines and classes of its supplements.
+v1::BillFacts bill_facts_answer(const contracts::ClaimPayload& bill);
 v1::CaseBill bill_answer(const CaseFile& file);
 v1::CaseTerms terms_answer(const contracts::Product& product);
 /// As POST /v1/claims/{id}/proposal takes it.

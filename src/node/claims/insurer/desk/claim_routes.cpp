@@ -574,11 +574,14 @@ Result<v1::RecomputePayout::Out> recompute_payout(const ApiCall& call, const v1:
         recompute(call.services, call.node.contents, file, content, &call.member));
     std::ranges::move(of_year[content.number], std::back_inserter(result.checks));
     out.holds = out.holds && result.holds();
+    TRY(const KeptDecision kept, call.services.openings.find(content.decision));
     v1::RecomputedDecision row{
         .number = content.number,
         .payout = payout_answer(decided_amounts(result.decided, payee_in(content))),
         .bill_version = content.payload_version,
         .recomputed_fen = result.recomputed,
+        .entered_facts = facts_answer(kept.file.ruling.value_or(contracts::Ruling{}).entries.facts),
+        .terms = applied_terms(file.product, result.decided),
         .explanation_zh = result.explanation_zh,
         .explanation_en = result.explanation_en};
     for (const auto& check : result.checks) row.checks.push_back({check.what, check.holds});

@@ -221,6 +221,8 @@ RECORD(RecomputedDecision,
     (Inline<Payout>, payout, ""),
     (std::uint64_t, bill_version, "on which it was decided"),
     (std::uint64_t, recomputed_fen, "what the engine computes now"),
+    (Omitted<std::vector<std::string>>, entered_facts, "FACT=VALUE for each that an adjuster entered"),
+    (Omitted<std::vector<AppliedTerm>>, terms, "the cases and sublimits that applied"),
     (std::vector<NamedCheck>, checks, "of the decision"),
     (std::string, explanation_zh, "in Chinese"),
     (std::string, explanation_en, "in English"));
@@ -458,6 +460,7 @@ RECORD(RulingInput,
     (std::optional<std::string>, reason, "for the person, 1 to 1024 bytes"),
     (std::optional<bool>, pre_existing, "whether the disease is pre-existing; with accept"),
     (std::vector<std::string>, diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"),
+    (std::vector<std::string>, facts, "FACT=VALUE for each fact that the adjuster enters"),
     (std::vector<ItemClassInput>, item_classes, "that the adjuster gives"),
     (std::vector<RefusedItemInput>, refused_items, "that are not paid"),
     (std::vector<ExpenseInput>, expenses, "that the adjuster states"));
@@ -542,7 +545,7 @@ struct ShowOptions {
       .path = "/v1/claims/*/options",
       /// Works in any state of the claim, and stores nothing. An answer can be `open`. Entries of
       /// the ruling take precedence over `answers`. The node computes each choice with the other
-      /// answers. The questions depend on `diagnoses`; send the same list for the proposal. A
+      /// answers. The questions depend on `facts` and `diagnoses`; send the same lists for the proposal. A
       /// payout's `shares` add up to the bill, and are empty for an earlier version of it. The node
       /// opens the first five `similar_bills` and records each access, unless the request has
       /// `access`.

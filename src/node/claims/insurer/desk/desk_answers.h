@@ -40,11 +40,17 @@ RECORD(ExplainedClaim,
     (std::vector<ExplainedDecision>, decisions, "the oldest first"),
     (std::vector<ClaimFlag>, flags, "of risk control; only for adjusters and compliance officers"));
 
+RECORD(BillFacts,
+    (std::string, kind, "of the bill; an ordinary visit is `outpatient`"),
+    (Omitted<std::vector<std::string>>, facts, "FACT=VALUE for each fact that the bill states"),
+    (Omitted<bool>, handed_in, "the invoice is from a hospital outside the network"));
+
 RECORD(VersionSums,
     (std::uint64_t, total_fen, "of the bill"),
     (std::uint64_t, public_fen, "what public funds paid"),
     (std::string, admitted, "the first day"),
-    (std::string, discharged, "the last day"));
+    (std::string, discharged, "the last day"),
+    (Inline<BillFacts>, context, ""));
 using NamedVersionSums = Named<"BillSums", VersionSums>;
 
 RECORD(InvoiceChange,
@@ -176,7 +182,7 @@ RECORD(CaseBill,
     (std::uint64_t, basic_insurance_fen, "what all public funds paid"),
     (std::uint64_t, other_funds_fen, "the part of that from other funds"),
     (std::uint64_t, bill_version, "from 1"),
-    (std::string, kind, "of the report"),
+    (Inline<BillFacts>, context, ""),
     (bool, interim, "the stay goes on"),
     (Omitted<CaseRegistration>, registration, "for a special disease"),
     (Omitted<CasePrescription>, prescription, "on which the bill rests"));
@@ -214,13 +220,15 @@ RECORD(ShownRuling,
     (std::vector<RuledRefusal>, refused_items, "that are not paid"),
     (std::vector<RuledExpense>, expenses, "that the adjuster states"),
     (Omitted<bool>, pre_existing, "whether the disease is pre-existing"),
-    (Omitted<std::vector<std::string>>, diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"));
+    (Omitted<std::vector<std::string>>, diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"),
+    (Omitted<std::vector<std::string>>, facts, "FACT=VALUE for each fact that the adjuster enters"));
 using NamedRuling = Named<"Ruling", ShownRuling>;
 
 RECORD(LiabilityPayout,
     (std::uint64_t, liability, "its number"),
     (std::uint64_t, expense_fen, "under it"),
-    (std::uint64_t, paid_fen, "for that expense"));
+    (std::uint64_t, paid_fen, "for that expense"),
+    (Omitted<std::uint64_t>, deductible_fen, "if a case replaces the terms of the coverage"));
 using NamedPayoutLine = Named<"PayoutLine", LiabilityPayout>;
 
 RECORD(RuledPayout,
@@ -251,6 +259,12 @@ RECORD(DiagnosisToChoose,
     (std::string, code, "on the bill"),
     (std::vector<DiagnosisCandidate>, candidates, "that it may mean"));
 
+RECORD(FactChoice,
+    (std::vector<std::string>, facts, "FACT=VALUE; for `facts`"),
+    (bool, has_questions, "questions stay open with them"),
+    (Omitted<std::string>, obstacle, "why they have no payout"),
+    (Omitted<RuledPayout>, payout, "if they are entered"));
+
 RECORD(BillShare,
     (std::string, bearer, "such as insurer, basic_insurance or deductible"),
     (std::uint64_t, amount_fen, "of the bill"));
@@ -261,6 +275,7 @@ RECORD(CasePayout,
     (Inline<VersionPayout>, amounts, ""),
     (std::uint64_t, paid_before_fen, "in the policy year"),
     (std::vector<NamedPayoutLine>, lines, "by coverage"),
+    (Omitted<std::vector<AppliedTerm>>, terms, "the cases and sublimits that applied"),
     (std::vector<BillShare>, shares, "who pays which part of the newest bill, if it is payable"),
     (std::vector<std::uint16_t>, item_liabilities, "one for each item; likewise"));
 
@@ -304,6 +319,8 @@ RECORD(ClaimOptions,
      "of other claims, which may be for the same treatment"),
     (std::vector<NamedVerdict>, verdicts, "that the caller can give now"),
     (std::vector<CaseQuestion>, questions, "that are open, with the payout of each answer"),
+    (Omitted<std::vector<FactChoice>>, fact_choices,
+     "each way to enter the missing facts; until one is chosen, there are no questions"),
     (Omitted<std::vector<DiagnosisToChoose>>, ambiguous_diagnoses,
      "with the payout of each candidate"),
     (Omitted<NamedDecisionPreview>, selected,

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "contracts/adjudication/conditions/conditions.h"
+#include "contracts/adjudication/conditions/explain_conditions.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/operations.h"
 #include "crypto/random.h"
@@ -72,6 +74,7 @@ bool are_same_facts(const contracts::RecordRef& a, const contracts::RecordRef& b
 /// Whether the ruling stands in for facts that the bill lacks. Requires: `input` has no ruling.
 bool settles_facts(const contracts::DecisionInput& input, const contracts::Ruling& ruling) {
   return !ruling.entries.item_classes.empty() ||
+         !std::ranges::includes(contracts::known_facts(input), ruling.entries.facts) ||
          contracts::decide(input).outcome == contracts::Outcome::needs_paper;
 }
 
@@ -93,6 +96,24 @@ std::optional<BillDoubt> overridden_class(const contracts::DecisionInput& input,
         fmt::format("the bill or a supplement gives \"{}\" another class, on which other insurers "
                     "decide; if that class is wrong, ask the hospital for a corrected bill",
                     stated.item->name)};
+  }
+  return std::nullopt;
+}
+
+/// The same for a fact of the bill.
+std::optional<BillDoubt> overridden_fact(const contracts::DecisionInput& input,
+                                         const contracts::Ruling& ruling) {
+  using contracts::Language;
+  const contracts::FactValues stated = contracts::known_facts(input);
+  for (const contracts::FactValue& entry : ruling.entries.facts) {
+    if (contracts::find_fact(stated, entry.fact).value_or(entry.value) == entry.value) continue;
+    return BillDoubt{
+        "fact_overridden",
+        fmt::format("录入的“{}”与账单不符，其他保险公司仍按账单核定。如账单有误，请医院更正账单",
+                    contracts::fact_name(std::to_underlying(entry.fact), Language::zh)),
+        fmt::format("the bill has another value for {}, on which other insurers decide; if that "
+                    "value is wrong, ask the hospital for a corrected bill",
+                    contracts::fact_name(std::to_underlying(entry.fact), Language::en))};
   }
   return std::nullopt;
 }
@@ -155,13 +176,14 @@ std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile
   const auto ruling = std::exchange(input.ruling, std::nullopt);
   if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return std::nullopt;
   if (auto doubt = overridden_class(input, *ruling)) return doubt;
+  if (auto doubt = overridden_fact(input, *ruling)) return doubt;
   const bool may_differ = settles_facts(input, *ruling)
                               ? !completed_claims(services, {file.id, file.claim}).empty()
                               : may_facts_differ(services, file, input);
   if (!may_differ) return std::nullopt;
   return BillDoubt{
       "facts_elsewhere",
-      "账单缺少医保类别或明细，其他保险公司已收到补充材料或已人工核定，认定结果可能不同。"
+      "账单缺少医保类别、明细或就医情况，其他保险公司已收到补充材料或已人工核定，认定结果可能不同。"
       "请向医院核实。只有医院更正账单，各保险公司才会按同一内容重新核定",
       "the bill lacks facts, and another insurer has got a supplement or made a ruling "
       "that may differ; check with the hospital. Only a corrected bill reaches all insurers"};

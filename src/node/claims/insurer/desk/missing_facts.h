@@ -24,8 +24,8 @@ Result<RecordId> admit_supplement(const Services& services, const contracts::Cla
 bool may_facts_differ(const Services& services, const CaseFile& file,
                       const contracts::DecisionInput& input);
 
-/// For a ruling that overrides a stated class, or that rests on added facts while another claim of
-/// the stay may rest on other ones.
+/// For a ruling that overrides a stated class or fact, or that rests on added facts while another
+/// claim of the stay may rest on other ones.
 std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile& file,
                                         contracts::DecisionInput input);
 

@@ -4,6 +4,7 @@
 #include "claims/diagnosis_choice.h"
 #include "claims/uncompared_diagnosis.h"
 #include "contracts/adjudication/comparable_code.h"
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "ledger/field_limits.h"
@@ -39,6 +40,11 @@ using contracts::Ruling;
 
 DecisionInput input_of(const CaseLook& look, std::optional<Ruling> ruling = std::nullopt) {
   return look.file.input(look.standings, look.accumulators, std::move(ruling));
+}
+
+/// Questions and referral reasons depend on the entered facts, but not on other entries.
+DecisionInput input_with_facts(const CaseLook& look, contracts::FactValues facts) {
+  return input_of(look, Ruling{ReviewDecision::accept, "…", {.facts = std::move(facts)}});
 }
 
 PayeeKind payee_now(const CaseLook& look, const contracts::Decision& decision) {
@@ -110,7 +116,7 @@ struct Selection {
   Ruling entered;
   std::vector<std::string> diagnoses;
   claims::DiagnosisChoice choice{};
-  std::vector<desk::Question> questions{};  ///< they depend on the diagnoses
+  std::vector<desk::Question> questions{};  ///< they depend on facts and diagnoses
   std::vector<desk::Choice> answers{};
 
   Ruling ruling(const CaseLook& look) const {
@@ -123,7 +129,8 @@ struct Selection {
     return out;
   }
   bool has_open_question() const {
-    const bool is_settled = !diagnoses.empty() && questions.front().topic == desk::Topic::bill;
+    const bool has_chosen = !diagnoses.empty() || !entered.entries.facts.empty();
+    const bool is_settled = has_chosen && questions.front().topic == desk::Topic::bill;
     return !is_settled && std::ranges::count(answers, desk::Choice::open) > 0;
   }
 };
@@ -133,7 +140,9 @@ Result<Selection> with_diagnoses(const CaseLook& look, const Selection& before,
                                  std::vector<std::string> diagnoses) {
   Selection out{before.entered, std::move(diagnoses)};
   TRY(out.choice, claims::DiagnosisChoice::read(input_of(look), out.diagnoses));
-  DecisionInput about = out.choice.narrowed(input_of(look));
+  const contracts::FactValues& facts = out.entered.entries.facts;
+  DecisionInput about =
+      out.choice.narrowed(facts.empty() ? input_of(look) : input_with_facts(look, facts));
   // A review may overrule the bureau.
   if (look.file.claim.reviews > 0) about.settlement.terms.is_pre_existing.reset();
   out.questions =
@@ -205,6 +214,34 @@ std::vector<v1::DiagnosisCandidate> candidates_with_payouts(
   return out;
 }
 
+/// The list stays the same after a choice. Only an entry that overrides the bill changes it.
+void add_fact_choices(const CaseLook& look, const Selection& selection, v1::ClaimOptions& out) {
+  const contracts::FactValues known = contracts::known_facts(input_of(look));
+  contracts::FactValues overriding = selection.entered.entries.facts;
+  std::erase_if(overriding,
+                [&](const auto& one) { return !contracts::find_fact(known, one.fact); });
+  for (contracts::FactValues facts :
+       contracts::fact_choices(selection.choice.narrowed(input_with_facts(look, overriding)))) {
+    for (const contracts::FactValue& one : overriding) contracts::set_fact(facts, one);
+    if (!out.fact_choices) out.fact_choices.emplace();
+    v1::FactChoice& row = out.fact_choices->emplace_back(*facts_answer(facts));
+    Selection chosen = selection;
+    chosen.entered.entries.facts = std::move(facts);
+    const auto tried = with_diagnoses(look, chosen, chosen.diagnoses);
+    auto payout =
+        tried ? payout_of_selection(look, *tried) : Result<v1::RuledPayout>(tried.error());
+    row.has_questions =
+        tried &&
+        (tried->has_open_question() ||
+         (chosen.diagnoses.empty() && !claims::ambiguous_diagnoses(input_of(look)).empty()));
+    if (payout) {
+      row.payout = *std::move(payout);
+    } else {
+      row.obstacle = payout.error().context;
+    }
+  }
+}
+
 Result<void> add_selected(const Services& services, const CaseLook& look,
                           const DecisionInput& input, v1::ClaimOptions& out) {
   TRY(const contracts::Decision decision, try_ruling(input));
@@ -228,6 +265,11 @@ Result<void> add_questions(const ApiCall& call, const v1::ShowOptions::In& in, c
       {ReviewDecision::accept, asked.reason, asked.entries, asked.is_pre_existing}, {}};
   TRY(Selection selection, with_diagnoses(look, entered, in.ruling.diagnoses));
   TRY(selection.answers, read_answers(in.answers, selection.questions));
+  add_fact_choices(look, selection, out);
+  if (!contracts::fact_choices(
+           selection.choice.narrowed(input_with_facts(look, asked.entries.facts)))
+           .empty())
+    return ok();
   for (std::size_t i = 0; i < selection.questions.size(); ++i) {
     out.questions.push_back(question_with_payouts(look, selection, i));
   }
@@ -244,10 +286,11 @@ Result<void> add_questions(const ApiCall& call, const v1::ShowOptions::In& in, c
   return ok();
 }
 
-std::vector<v1::ShownDoubt> doubts_of_look(const Services& services, const CaseLook& look) {
+std::vector<v1::ShownDoubt> doubts_of_look(const Services& services, const CaseLook& look,
+                                           const contracts::FactValues& entered) {
   if (look.verdicts.empty()) return {};
   std::vector<BillDoubt> of_node = duplicate_doubts(look.comparison);
-  const DecisionInput accepted = input_of(look, Ruling{ReviewDecision::accept, "…"});
+  const DecisionInput accepted = input_with_facts(look, entered);
   std::ranges::move(ruling_doubts(accepted, look.earlier_ruling), std::back_inserter(of_node));
   std::ranges::move(reading_doubts(accepted), std::back_inserter(of_node));
   if (const auto doubt = doubt_of_contents(look.file)) of_node.push_back(*doubt);
@@ -371,7 +414,7 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
                            policy ? file.product.for_class(policy->premium_class) : file.product),
                        .person_above_fen = file.product.additions.person_above,
                        .bill = bill_with_names(call, file),
-                       .doubts = doubts_of_look(services, look),
+                       .doubts = doubts_of_look(services, look, asked.entries.facts),
                        .verdicts = look.verdicts,
                        .decisions = earlier_decisions(call, file),
                        .pre_existing = file.settlement.terms.is_pre_existing};

@@ -6,6 +6,8 @@
 
 #include "claims/self_pay.h"
 #include "claims/uncompared_diagnosis.h"
+#include "contracts/adjudication/conditions/conditions.h"
+#include "contracts/adjudication/conditions/explain_conditions.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/rules.h"
 #include "node/claims/common/claim_questions.h"
@@ -65,6 +67,18 @@ std::vector<BillDoubt> dropped_entries(const contracts::DecisionInput& input,
   for (const auto& one : earlier.ruling.entries.item_classes) {
     const std::string name(enum_name(one.catalogue_class));
     add_item(one.item, now.item_classes, "此前已人工认定医保类别", "was given class " + name);
+  }
+  for (const contracts::FactValue& one : earlier.ruling.entries.facts) {
+    if (contracts::find_fact(now.facts, one.fact) ||
+        std::ranges::contains(contracts::known_facts(input), one))
+      continue;
+    const auto text = [&](contracts::Language language) {
+      return contracts::facts_text(input.product, {one}, {one}, language);
+    };
+    out.push_back({"earlier_ruling",
+                   "此前已人工认定“" + text(contracts::Language::zh) + "”，如需维持请重新录入",
+                   "an adjuster entered that " + text(contracts::Language::en) +
+                       "; to keep that, enter it again"});
   }
   for (const auto& one : earlier.ruling.entries.expenses) {
     if (contracts::entered_expense(input, one.liability)) continue;

@@ -20,7 +20,16 @@ RECORD(Payout,
 
 RECORD(ShownReason,
     (std::string, code, "its name"),
-    (std::uint64_t, detail, "a number whose meaning depends on the code"));
+    (std::uint64_t, detail, "a number whose meaning depends on the code"),
+    (Omitted<std::string>, fact, "of `fact_unknown`: its name"));
+
+RECORD(AppliedTerm,
+    (OneOf<"case|sublimit">, what, "of the product"),
+    (std::uint64_t, number, "its place among the group's cases or the sublimits, from 1"),
+    (Omitted<std::uint64_t>, group, "of a case"),
+    (Omitted<std::uint64_t>, cut_fen, "what a sublimit took from the expense or the payout"),
+    (std::string, text_zh, "in Chinese"),
+    (std::string, text_en, "in English"));
 
 RECORD(ShownAmounts,
     (std::uint64_t, billed_fen, "the total of the bill"),

@@ -1,5 +1,11 @@
 #include "node/claims/insurer/payments/decision_json.h"
 
+#include <algorithm>
+#include <ranges>
+
+#include "contracts/adjudication/conditions/conditions.h"
+#include "contracts/adjudication/conditions/explain_conditions.h"
+#include "contracts/adjudication/terms.h"
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/claim_answers.h"
 
@@ -82,8 +88,56 @@ v1::ShownAmounts amounts_answer(const contracts::Decision& decision,
                        .withheld = std::string(enum_name(decision.withheld))};
   for (const auto& reason : decision.reasons) {
     out.reasons.push_back({std::string(enum_name(reason.code)), reason.detail});
+    if (reason.code == contracts::ReasonCode::fact_unknown)
+      out.reasons.back().fact = enum_name(static_cast<contracts::BillFact>(reason.detail));
   }
   return out;
+}
+
+std::optional<std::vector<v1::AppliedTerm>> applied_terms(const contracts::Product& published,
+                                                          const contracts::Decision& decision) {
+  using enum contracts::Language;
+  if (!published.has_terms_by_bill()) return std::nullopt;
+  const contracts::Product product = contracts::product_of_decision(published, decision);
+  const contracts::FactValues facts = contracts::facts_of(decision);
+  std::vector<v1::AppliedTerm> out;
+  for (const contracts::DeductibleGroup& group : product.groups) {
+    const auto counts = [&](const contracts::DecisionLine& line) {
+      const contracts::Liability* const liability = product.find_liability(line.liability);
+      return liability != nullptr && liability->group == group.id &&
+             line.expense_after > line.expense_before;
+    };
+    if (group.applied_case == 0 || std::ranges::none_of(decision.lines, counts)) continue;
+    const contracts::Condition& when = group.cases[group.applied_case - 1U].when;
+    out.push_back(
+        {.what = "case",
+         .number = group.applied_case,
+         .group = group.id,
+         .text_zh = "适用特别约定的赔付标准：" + contracts::facts_text(product, when, facts, zh),
+         .text_en =
+             "Special terms apply, because " + contracts::facts_text(product, when, facts, en)});
+  }
+  for (const auto& [number, cut] : contracts::sublimit_cuts(decision)) {
+    if (number == 0 || number > product.sublimits.size()) continue;  // an audit trusts no trace
+    // Without the bill, because a regulator needs an order to see the names of its items.
+    const auto text = [&](const char* form, contracts::Language language) {
+      return contracts::filled(
+          form,
+          {contracts::sublimit_text(product, product.sublimits[number - 1U], {}, facts, language),
+           contracts::money_text(product, cut, language)});
+    };
+    out.push_back({.what = "sublimit",
+                   .number = number,
+                   .cut_fen = cut,
+                   .text_zh = text("分项限额：{}；扣减 {}", zh),
+                   .text_en = text("Sublimit: {}; this cuts {}", en)});
+  }
+  return out.empty() ? std::nullopt : std::optional(std::move(out));
+}
+
+std::optional<std::vector<std::string>> facts_answer(const contracts::FactValues& facts) {
+  if (facts.empty()) return std::nullopt;
+  return facts | std::views::transform(contracts::fact_entry) | std::ranges::to<std::vector>();
 }
 
 v1::Deciders deciders_of(const PostedDecision& posted) { return {posted.at, posted.adjusters}; }

@@ -9,6 +9,7 @@
 namespace baolian::node {
 
 namespace v1 {
+struct AppliedTerm;
 struct Claim;
 struct Deciders;
 struct Payout;
@@ -25,6 +26,11 @@ PayeeKind payee_in(const contracts::ClaimsDecide& content);
 /// `content`: the operation that commits to the decision.
 v1::ShownAmounts amounts_answer(const contracts::Decision& decision,
                                 const contracts::ClaimsDecide& content);
+/// The cases of the groups with an expense, and the sublimits that cut something; nullopt: none.
+std::optional<std::vector<v1::AppliedTerm>> applied_terms(const contracts::Product& published,
+                                                          const contracts::Decision& decision);
+/// As FACT=VALUE; nullopt: none.
+std::optional<std::vector<std::string>> facts_answer(const contracts::FactValues& facts);
 v1::Deciders deciders_of(const PostedDecision& posted);
 
 /// `Claim.unpaid`.
