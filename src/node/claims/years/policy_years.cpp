@@ -197,9 +197,8 @@ Result<claims::CoverPeriods> cover_periods_of(const Services& services, const Po
 }
 
 bool limits_expense(const contracts::Ruling& ruling) {
-  const contracts::RulingEntries& entries = ruling.entries;
-  return ruling.verdict == contracts::ReviewDecision::decline || !entries.expenses.empty() ||
-         !entries.refused_items.empty() || !entries.item_classes.empty();
+  return ruling.verdict == contracts::ReviewDecision::decline ||
+         ruling.entries != contracts::RulingEntries{};
 }
 
 Hash cover_fingerprint(const Services& services, const claims::CoverPeriods& periods) {
