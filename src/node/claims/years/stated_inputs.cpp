@@ -25,7 +25,7 @@ namespace {
   [[maybe_unused]] const auto& [premium_class, unbroken_from_day, earlier_policies, is_pre_existing,
                                 lists, reporter, reporter_name] = terms;
   [[maybe_unused]] const auto& [claim, cause, order, admitted_day, policies, stay_expenses,
-                                has_other_cover, owes_letter, is_wrong_person] = of_grant;
+                                has_other_cover, owes_letter, is_wrong_person, family] = of_grant;
 }
 
 /// An expense below the deductible grants nothing, but counts for the next bill.
