@@ -89,6 +89,17 @@ std::string death_text(const ClaimPayload& bill) {
   return death == bill.problems.end() ? "" : "death" + std::to_string(death->detail);
 }
 
+/// Empty for a bill without facts and marks, so its format alone makes no difference.
+std::string context_text(const ClaimPayload& bill) {
+  if (!bill.context) return "";
+  std::string out = bill.context->is_ordinary_visit ? "ordinary" : "";
+  if (bill.context->is_handed_in) out += "handed in";
+  if (bill.invoices.empty()) return out;
+  for (const contracts::FactValue& one : bill.context->facts)
+    out += std::string(enum_name(one.fact)) + part(contracts::value_text(one));
+  return out;
+}
+
 }  // namespace
 
 std::string comparable_bill(const ClaimPayload& bill) {
@@ -107,7 +118,7 @@ std::string comparable_bill(const ClaimPayload& bill) {
          part(normalized(bill.encounter_number)) + part(std::to_string(bill.admitted.value)) +
          part(std::to_string(bill.discharged.value)) + part(normalized(bill.department)) +
          part(sorted(std::move(diagnoses))) + part(sorted(std::move(invoices))) +
-         details_text(bill.details) + death_text(bill);
+         details_text(bill.details) + death_text(bill) + context_text(bill);
 }
 
 }  // namespace baolian::fhir

@@ -210,7 +210,7 @@ TEST_CASE("an office checks a stranger's bill, and insurers know its invoice", "
   const auto is_taken = [&](const auto& change) {
     contracts::ClaimPayload sent = bill;
     change(sent);
-    return read_sent_bill(travelling_bill(sent), home, 10).has_value();
+    return read_sent_bill(travelling_bill(sent, true), home, 10).has_value();
   };
   CHECK(is_taken([](auto&) {}));
   CHECK(!is_taken([](auto& one) { one.items[0].invoice = 1; }));

@@ -127,6 +127,8 @@ void print_status(const nlohmann::json& status) {
     print_filled(status, "behind      {blocks_behind:d} blocks\n");
   }
   if (status.value("recovering", false)) fmt::print("state       recovering\n");
+  for (const nlohmann::json& name : status.value("without_format_4", nlohmann::json::array()))
+    print_filled({{"name", name}}, "format 4    not announced by {name}\n");
   print_filled(status, "consensus   {trust}\n");
   fmt::print("{}\n", agreement_line(status));
   print_filled(status,

@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <filesystem>
 
 #include "cli/insurance/figures_commands.h"
 #include "contracts/operations.h"
@@ -46,9 +47,39 @@ json publication_of(const json& file) {
 struct ApproveOptions {
   std::string file;
   bool signs = false;
+  std::optional<std::uint64_t> version;
 };
 
+/// With more than four co-insurers, the product is published before they approve it.
+Result<json> approve_published(Context& context, const ApproveOptions& options) {
+  const std::string version = options.version ? "?version=" + std::to_string(*options.version) : "";
+  TRY(const json product, context.get("/v1/products/" + options.file + version));
+  TRY(const Profile profile, context.profile());
+  json out = {{"product", product["published"]["product"]},
+              {"institution_name", product["published"]["publisher_name"]},
+              {"terms", exact_text_at(product["terms"], "file")},
+              {"signed", options.signs}};
+  for (const json& one : product["published"]["versions"]) {
+    if (one["version"] == product["version"]) out.update(one);
+  }
+  for (const json& one : out.value("sharers", json::array())) {
+    if (exact_text_at(one, "institution") != profile.institution.hex()) continue;
+    out["own_share"] = one["share"];
+    out["signed"] = options.signs || one.value("approved", true);
+    if (!options.signs) return out;
+    const std::string target = "/v1/products/" + exact_text_at(out, "product") + "/approve";
+    TRY(const json approved, context.post(target, {{"version", out["version"]}}));
+    out.update(approved);
+    for (json& sharer : out["sharers"])
+      sharer["approved"] = sharer == one || sharer.value("approved", true);
+    return out;
+  }
+  return fail(Errc::bad_argument, "this institution is no co-insurer of the product");
+}
+
 Result<json> approve_shared(Context& context, const ApproveOptions& options) {
+  if (!options.file.ends_with(".json") && !std::filesystem::exists(options.file))
+    return approve_published(context, options);
   TRY(json file, read_shared_file(context, options.file));
   json body = publication_of(file);
   body["institution"] = file["institution"];
@@ -83,6 +114,7 @@ void print_approved_shared(const json& answer) {
       text_at(answer, "institution_name"), sharers_text(answer["sharers"]),
       share_text(number_at(answer, "own_share")));
   if (!is_signed) return fmt::print("nothing is signed yet: repeat the command with --sign\n");
+  if (!answer.contains("file")) return fmt::print("your institution has approved it\n");
   fmt::print("signed in {}; to be sent within {} days\n", text_at(answer, "file"),
              number_at(answer, "signature_ms") / 86'400'000);
 }
@@ -115,8 +147,9 @@ std::string share_text(std::uint64_t share) {
 std::string sharers_text(const json& sharers) {
   std::string out;
   for (const json& one : sharers) {
-    out += fmt::format("{}{} {}", out.empty() ? "" : ", ", text_at(one, "name"),
-                       share_text(number_at(one, "share")));
+    out += fmt::format("{}{} {}{}", out.empty() ? "" : ", ", text_at(one, "name"),
+                       share_text(number_at(one, "share")),
+                       one.value("approved", true) ? "" : " (approval missing)");
   }
   return out;
 }
@@ -140,8 +173,10 @@ Result<json> prepare_shared(const Context& context, json body, const std::string
 
 void print_published(const json& answer) {
   if (!answer.contains("file")) {
-    return print_filled(answer,
-                        "product {product} version {version:d}, certified at height {height:d}\n");
+    print_filled(answer, "product {product} version {version:d}, certified at height {height:d}\n");
+    if (answer.contains("awaits_approval"))
+      fmt::print("nobody can be enrolled yet. Next: baolian product approve, by each co-insurer\n");
+    return;
   }
   fmt::print("{} is not published yet. Next: baolian product approve, by {}\n",
              text_at(answer, "file"), sharers_text(answer["sharers"]));
@@ -151,11 +186,16 @@ void add_sharing_commands(CLI::App& product_group, Context& context) {
   auto* approve = product_group.add_subcommand("approve", "Read and sign a shared product");
   approve->footer(
       "Shows the terms and the share of your institution. With --sign the file gets your own\n"
-      "signature; that needs a data officer or a compliance officer.\n\nExamples:\n"
-      "  baolian product approve shared.json\n  baolian product approve shared.json --sign");
+      "signature; that needs a data officer or a compliance officer. A product with more than\n"
+      "four co-insurers has no file: it is published first, and --sign publishes the approval.\n\n"
+      "Examples:\n"
+      "  baolian product approve shared.json\n  baolian product approve shared.json --sign\n"
+      "  baolian product approve 示范市惠民保 --sign");
   auto* options =
       add_action<ApproveOptions>(*approve, context, approve_shared, print_approved_shared);
-  approve->add_option("file", options->file, "written by baolian product publish")->required();
+  approve->add_option("product", options->file, "name or id of a published product, or its file")
+      ->required();
+  approve->add_option("--version-number", options->version, "of that product; default: the newest");
   approve->add_flag("--sign", options->signs, "agree to the terms and the share");
 
   auto* send =

@@ -107,6 +107,16 @@ Result<std::vector<contracts::Sharer>> named_sharers(const Services& services,
   return out;
 }
 
+Result<bool> changes_shares(const Services& services, const PublicContents& contents,
+                            const ProductId& product, std::uint32_t version,
+                            const std::vector<contracts::Sharer>& shares) {
+  if (version == 1 || !contracts::find_product(services.state(), product, 1)) return false;
+  TRY(const std::vector<CoInsurer> first, co_insurers(services, contents, product));
+  return !std::ranges::equal(first, shares, {}, [](const CoInsurer& one) {
+    return contracts::Sharer{one.institution, one.share};
+  });
+}
+
 contracts::PublicFile share_file(const ProductId& product, const Hash& content) {
   return {.type = "share",
           .text = R"({"content":")" + content.hex() + R"(","product":")" + product.hex() + R"("})"};

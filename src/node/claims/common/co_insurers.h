@@ -40,6 +40,12 @@ Result<std::vector<contracts::Sharer>> named_sharers(const Services& services,
                                                      const contracts::Product& terms,
                                                      const InstitutionId& lead);
 
+/// Whether this version would have other co-insurers or shares than the first. A month has one sum
+/// for all versions, so none may. Returns: as co_insurers().
+Result<bool> changes_shares(const Services& services, const PublicContents& contents,
+                            const ProductId& product, std::uint32_t version,
+                            const std::vector<contracts::Sharer>& shares);
+
 /// What a co-insurer publishes to approve these terms of the product.
 contracts::PublicFile share_file(const ProductId& product, const Hash& content);
 

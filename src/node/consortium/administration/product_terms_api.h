@@ -12,7 +12,8 @@ namespace baolian::node::v1 {
 RECORD(NamedSharer,
     (InstitutionId, institution, "an insurer"),
     (std::string, name, "its name"),
-    (std::uint32_t, share, "parts per million"));
+    (std::uint32_t, share, "parts per million"),
+    (bool, approved, "false: nobody can be enrolled until it has approved this version"));
 
 RECORD(PublishedVersion,
     (std::uint32_t, version, "from 1"),
@@ -24,7 +25,7 @@ RECORD(PublishedVersion,
     (TimeMs, published_ms, "block time"),
     (std::vector<contracts::PremiumSource>, premium_sources, "how premiums may be paid"),
     (std::vector<NamedSharer>, sharers, "co-insurers; the lead insurer pays the rest"),
-    (bool, sharers_differ, "the terms name other shares than those that were signed"));
+    (bool, sharers_differ, "the terms name other shares than were signed, or than version 1"));
 
 RECORD(PublishedProduct,
     (ProductId, product, "its id"),

@@ -125,6 +125,8 @@ struct ShowStatus {
       (Inline<ConsensusStatus>, consensus, ""),
       (Inline<MachineStatus>, machine, ""),
       (bool, lacks_provider_codes, "a hospital or pharmacy without the option provider_codes"),
+      (std::vector<std::string>, without_format_4,
+       "institutions that have not announced format 4 of products and bills"),
       (bool, recovering, "the task that follows a restore or a repair is open"));
 };
 

@@ -11,6 +11,7 @@
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/version.h"
+#include "node/runtime/mesh/known_formats.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/scheduling/reconciler.h"
 #include "node/runtime/store/restores.h"
@@ -196,6 +197,7 @@ Result<std::string> show_status(const ApiCall& call, const v1::NoInputs&) {
   const auto own = contracts::find_institution(call.services.state(), call.services.self);
   const bool has_bills = own && (own->is(ledger::InstitutionKind::hospital) ||
                                  own->is(ledger::InstitutionKind::pharmacy));
+  out.without_format_4 = institutions_without_format_4(call.services);
   out.lacks_provider_codes = has_bills && call.services.config.provider_codes.empty();
   const auto restore = open_restore(call.services.store);
   out.recovering = !restore || restore->has_value();

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <memory>
 #include <mutex>
+#include <tuple>
 
 #include "contracts/adjudication/product.h"
 #include "contracts/adjudication/terms.h"
@@ -11,13 +12,17 @@
 #include "crypto/random.h"
 #include "formats/input/list_json.h"
 #include "formats/input/product_json.h"
+#include "node/claims/common/co_insurers.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/common/publishable.h"
 #include "node/claims/common/term_facts.h"
 #include "node/insurance/products/products_api.h"
+#include "node/insurance/products/public_files.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/mesh/known_formats.h"
 
 namespace baolian::node {
 
@@ -47,28 +52,6 @@ Result<void> check_published_once(const Services& services,
 /// The file travels to each sharer and back.
 constexpr std::uint64_t kSharerSignatureMs = 7ULL * 24 * 3600 * 1000;
 
-Result<std::vector<contracts::Sharer>> sharers_of(const Services& services,
-                                                  const contracts::Product& product,
-                                                  const InstitutionId& lead) {
-  std::vector<contracts::Sharer> out;
-  for (const contracts::ProductSharer& named : product.policies.sharers) {
-    const std::vector<InstitutionId> meant = insurers_called(services, named.institution);
-    const std::string place = "sharers: '" + named.institution + "' ";
-    if (meant.size() != 1) {
-      return api::bad_body(place +
-                           "is not the name of exactly one insurer of this chain; write a "
-                           "name or an id as in `baolian gov nodes`");
-    }
-    if (meant[0] == lead ||
-        std::ranges::count(out, meant[0], &contracts::Sharer::institution) > 0) {
-      return api::bad_body(place + "is the lead insurer, which bears the rest, or is named twice");
-    }
-    out.push_back({meant[0], named.share});
-  }
-  std::ranges::sort(out);
-  return out;
-}
-
 /// `fallback` if the input is missing or empty.
 template <typename Id>
 Result<Id> given_id_or(const std::optional<std::string>& hex, const char* name,
@@ -80,6 +63,7 @@ struct Publication {
   Bytes bytes;
   contracts::Product product;
   contracts::ProductRegister registration;
+  std::vector<contracts::Sharer> sharers;  ///< also if the registration cannot name them
 };
 
 /// A sharer's node derives the registration from the content as the lead insurer's does, so a
@@ -105,7 +89,8 @@ Result<Publication> read_publication(const ApiCall& call, std::string_view conte
   content.premium_sources = product.premium_sources;
   content.from_day = product.from_day;
   content.to_day = product.to_day;
-  TRY(content.sharers, sharers_of(call.services, product, lead));
+  TRY(out.sharers, named_sharers(call.services, product, lead));
+  if (!is_shared_by_files(product)) content.sharers = out.sharers;
   content.content = public_hash(out.bytes);
   return out;
 }
@@ -117,8 +102,8 @@ Result<void> check_list_keepers(const ApiCall& call, const Publication& publicat
   for (const CatalogId& id : publication.product.lists()) {
     const auto first = ledger::read_as<contracts::CatalogState>(state, keys::catalog(id, 1));
     if (!first || first->publisher == call.services.self ||
-        std::ranges::count(publication.registration.sharers, first->publisher,
-                           &contracts::Sharer::institution) > 0) {
+        std::ranges::count(publication.sharers, first->publisher, &contracts::Sharer::institution) >
+            0) {
       continue;
     }
     const auto keeper = contracts::find_institution(state, first->publisher);
@@ -151,6 +136,21 @@ Result<void> check_terms_chosen(const ApiCall& call, const Publication& publicat
   if (!choices.foreign_lists) TRY(check_list_keepers(call, publication));
   if (!choices.change_cover_basis) TRY(check_cover_basis(call, publication.registration));
   return ok();
+}
+
+/// Validators check this only for the co-insurers that a registration names.
+Result<void> check_shares_stay(const ApiCall& call, const ProductId& product, std::uint32_t version,
+                               const std::vector<contracts::Sharer>& shares) {
+  TRY(const bool changes,
+      changes_shares(call.services, call.node.contents, product, version, shares));
+  if (!changes) return ok();
+  return refuse(Errc::rejected, contracts::Code::sharers_changed,
+                "all versions of a product have the same co-insurers and shares; publish these "
+                "terms as a new product");
+}
+
+Result<void> check_format(const Services& services, const contracts::Product& product) {
+  return product.needs_format_4() ? check_all_read_format_4(services, "this product") : ok();
 }
 
 /// The chain would refuse it too, but without naming the sharer.
@@ -189,18 +189,22 @@ Result<v1::PublishProduct::Out> publish_product(std::mutex& publishing, const Ap
   const std::lock_guard lock(publishing);
   TRY(auto written, api::written_before<contracts::ProductRegister>(call.services, id));
   if (!written) {
+    TRY(check_format(call.services, publication.product));
     TRY(check_sharers_signed(call.services, content, operation.cosignatures));
     TRY(check_published_once(call.services, content));
+    TRY(check_shares_stay(call, content.product, content.product_version, publication.sharers));
     // A shared product is checked before its sharers sign.
     if (content.sharers.empty()) TRY(check_terms_chosen(call, publication, in.choices));
     TRY(call.node.contents.put(publication.bytes));
     TRY(OperationOutcome outcome, api::send(call.services, std::move(operation)));
     written = {std::move(outcome), content, /*repeated=*/false};
   }
-  return v1::PublishProduct::Out{.written = api::receipt_of(*written, watch.ms()),
-                                 .product = written->content.product,
-                                 .version = written->content.product_version,
-                                 .content = written->content.content};
+  v1::PublishProduct::Out out{.written = api::receipt_of(*written, watch.ms()),
+                              .product = written->content.product,
+                              .version = written->content.product_version,
+                              .content = written->content.content};
+  if (is_shared_by_files(publication.product)) out.awaits_approval = true;
+  return out;
 }
 
 Result<v1::ShowRegistration::Out> show_registration(const ApiCall& call,
@@ -209,9 +213,17 @@ Result<v1::ShowRegistration::Out> show_registration(const ApiCall& call,
   TRY(const InstitutionId lead, given_id_or(in.institution, "institution", services.self));
   TRY(const Publication publication, read_publication(call, in.content_base64, in.choices, lead));
   const contracts::ProductRegister& content = publication.registration;
+  if (is_shared_by_files(publication.product)) {
+    return api::bad_body(
+        "a product with more than four co-insurers needs no file: publish it, and each of them "
+        "then approves it");
+  }
   if (content.sharers.empty()) return api::bad_body("the product has no sharers: nobody signs it");
   if (lead == services.self) TRY(check_published_once(services, content));
-  if (!in.institution) TRY(check_terms_chosen(call, publication, in.choices));
+  if (!in.institution) {
+    TRY(check_format(services, publication.product));
+    TRY(check_terms_chosen(call, publication, in.choices));
+  }
   std::vector<v1::ShowRegistration::Sharer> sharers;
   std::optional<std::uint32_t> own_share;
   for (const contracts::Sharer& one : content.sharers) {
@@ -235,6 +247,48 @@ Result<v1::ShowRegistration::Out> show_registration(const ApiCall& call,
                                    .may_sign = is_officer && own_share.has_value(),
                                    .registration_base64 = crypto::base64_encode(encode(content)),
                                    .signature_ms = kSharerSignatureMs};
+}
+
+/// Validators follow the registration, and a co-insurer has read only the terms.
+Result<void> check_registered_as_written(const contracts::ProductState& row,
+                                         const contracts::Product& terms) {
+  const auto fields = [](const auto& one) {
+    return std::tie(one.cover_basis, one.authorization, one.payer_rank, one.premium_sources,
+                    one.from_day, one.to_day);
+  };
+  if (fields(row) == fields(terms)) return ok();
+  return api::bad_body(
+      "the product was registered with other values than its terms have; ask the lead insurer for "
+      "a new version");
+}
+
+/// The lead insurer's node may have skipped its checks, so they are made again.
+Result<v1::ApproveProduct::Out> approve_product(const ApiCall& call,
+                                                const v1::ApproveProduct::In& in) {
+  const Stopwatch watch;
+  const Services& services = call.services;
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const std::uint64_t number, v1::number_or(in.version, "version", 1, 1, UINT32_MAX));
+  const auto version = static_cast<std::uint32_t>(number);
+  TRY(const auto all, co_insurers(services, call.node.contents, in.product, version));
+  const auto own = std::ranges::find(all, services.self, &CoInsurer::institution);
+  if (own == all.end()) return api::bad_body("this institution is no co-insurer of the product");
+  v1::ApproveProduct::Out out{.product = in.product, .version = version, .share = own->share};
+  TRY(const auto before, api::written_before<contracts::CatalogPublish>(services, id));
+  if (own->has_approved && !before) return out;
+  const auto registered = contracts::find_product(services.state(), in.product, version);
+  TRY(const contracts::Product terms, call.node.contents.product(registered->content));
+  TRY(const auto shares, named_sharers(services, terms, registered->insurer));
+  TRY(check_shares_stay(call, in.product, version, shares));
+  TRY(check_registered_as_written(*registered, terms));
+  const contracts::PublicFile file = share_file(in.product, registered->content);
+  TRY(const auto content, file_publication(crypto::random_id<CatalogId>(), file));
+  TRY(api::log_action(services, call.member, "product approve", in.product.hex(),
+                      "version " + std::to_string(version)));
+  TRY(call.node.contents.put(encode(file)));
+  TRY(const auto written, api::write_once(services, content, id));
+  out.written = {api::receipt_of(written, watch.ms())};
+  return out;
 }
 
 Result<v1::PublishProduct::Out> register_product(const std::shared_ptr<std::mutex>& publishing,
@@ -370,6 +424,7 @@ std::vector<ApiRoute> product_routes() {
       v1::route<v1::PublishProduct>(
           std::bind_front(register_product, std::make_shared<std::mutex>())),
       v1::route<v1::ShowRegistration>(show_registration),
+      v1::route<v1::ApproveProduct>(approve_product),
       v1::route<v1::PublishCatalog>(publish_catalog),
       v1::route<v1::CheckListFile>(check_list_file),
       v1::route<v1::ShowCatalog>(show_catalog),

@@ -17,7 +17,8 @@ struct PublishProduct {
       .method = "POST",
       .path = "/v1/products",
       /// `POST /v1/products/check` makes `content_base64` from a product file. `cosignatures` has
-      /// one of each co-insurer, for the [registration](#post-v1productsregistration). Without
+      /// one of each co-insurer, for the [registration](#post-v1productsregistration); more than
+      /// four co-insurers approve the product afterwards. Without
       /// `content_base64`, the route needs `premium_sources`, `from` and `to`, and nobody can ever
       /// decide the product's claims.
       .summary = "Publishes an insurance product.",
@@ -42,7 +43,8 @@ struct PublishProduct {
       (Inline<WriteReceipt>, written, ""),
       (ProductId, product, "its id"),
       (Omitted<std::uint32_t>, version, "of a product with terms"),
-      (Omitted<Hash>, content, "hash of the terms"));
+      (Omitted<Hash>, content, "hash of the terms"),
+      (Omitted<bool>, awaits_approval, "it has more than four co-insurers, who approve it next"));
 };
 
 struct ShowRegistration {
@@ -77,6 +79,26 @@ struct ShowRegistration {
       (bool, may_sign, "the caller may sign for a co-insurer"),
       (std::string, registration_base64, "the content of the operation"),
       (std::uint64_t, signature_ms, "how long a signature is valid"));
+};
+
+struct ApproveProduct {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/products/*/approve",
+      /// For a product with more than four co-insurers. The node publishes a public file of the
+      /// type `share`. Nothing is written if this insurer has approved these terms already.
+      .summary = "Approves the terms of a published product as its co-insurer.",
+      .roles = {Role::compliance, Role::data_officer},
+      .retry = Retry::by_operation,
+  };
+  RECORD(In,
+      (ProductId, product, "its id", .place = Place::path),
+      (std::optional<std::uint64_t>, version, "from 1; default: 1"));
+  RECORD(Out,
+      (Inline<std::optional<WriteReceipt>>, written, ""),
+      (ProductId, product, "its id"),
+      (std::uint32_t, version, "from 1"),
+      (std::uint32_t, share, "of this insurer, in parts per million"));
 };
 
 struct PublishCatalog {

@@ -6,6 +6,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/products/figures.h"
+#include "node/claims/common/co_insurers.h"
 #include "node/claims/common/public_contents.h"
 #include "node/insurance/products/person_counts.h"
 #include "node/insurance/products/statistics_api.h"
@@ -94,25 +95,23 @@ void add_premiums(const ApiCall& call, v1::ProductStatistics& out) {
   }
 }
 
-/// All versions of a product have the same sharers.
-std::vector<v1::SharedPart> parts_of(const Services& services, const contracts::ProductState& terms,
-                                     const contracts::ProductPayouts& month) {
-  if (terms.sharers.empty()) return {};
-  const ledger::StateReader& state = services.state();
+std::vector<v1::SharedPart> parts_of(const std::vector<CoInsurer>& sharers,
+                                     const v1::ProductStatistics& product, std::uint64_t amount) {
+  if (sharers.empty()) return {};
   std::vector<v1::SharedPart> out = {
-      {terms.insurer, institution_name(state, terms.insurer), kPartsPerMillion, month.amount}};
-  for (const contracts::Sharer& one : terms.sharers) {
-    const std::uint64_t part = month.amount / kPartsPerMillion * one.share +
-                               month.amount % kPartsPerMillion * one.share / kPartsPerMillion;
+      {product.insurer, product.insurer_name, kPartsPerMillion, amount}};
+  for (const CoInsurer& one : sharers) {
     out.front().share -= one.share;
-    out.front().amount_fen -= part;
-    out.push_back({one.institution, institution_name(state, one.institution), one.share, part});
+    out.front().amount_fen -= one.part_of(amount);
+    out.push_back({one.institution, one.name, one.share, one.part_of(amount)});
   }
   return out;
 }
 
-void add_payouts(const Services& services, const std::vector<contracts::ProductState>& versions,
+void add_payouts(const ApiCall& call, const std::vector<contracts::ProductState>& versions,
                  std::uint32_t today, v1::ProductStatistics& out) {
+  const Services& services = call.services;
+  const auto sharers = co_insurers(services, call.node.contents, out.product);
   std::uint64_t unopened = 0;
   const auto add = [&](const ledger::KeyValue& row) {
     const auto one = decode<contracts::ProductPayouts>(row.value);
@@ -126,7 +125,7 @@ void add_payouts(const Services& services, const std::vector<contracts::ProductS
     }
     if (one->opened_with == one->month) {
       month.amount_fen = one->amount;
-      month.parts = parts_of(services, versions.front(), *one);
+      if (sharers) month.parts = parts_of(*sharers, out, one->amount);
       out.paid_fen += one->amount;
     }
     out.months.push_back(std::move(month));
@@ -165,7 +164,7 @@ Result<v1::ProductStatistics> show_statistics(const ApiCall& call,
                                                    services.genesis.utc_offset_minutes);
   add_persons(services.state(), today, out);
   add_premiums(call, out);
-  add_payouts(services, versions, today, out);
+  add_payouts(call, versions, today, out);
   return out;
 }
 

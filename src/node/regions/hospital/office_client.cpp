@@ -10,6 +10,7 @@
 #include "ledger/genesis_json.h"
 #include "net/https_client.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/mesh/known_formats.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/submit/submitter.h"
 
@@ -115,10 +116,19 @@ Result<OfficeReply> OfficeClient::post(const Region& home, const Request& reques
                                 request_body(request, ledger::genesis_to_json(services_.genesis)),
                                 {{"Content-Type", "application/json"}}, deadline));
   TRY(Answer answer, read_response(response, home, request.commitment()));
+  // Each release that sends the header reads format 4.
+  const bool announces = net::find_header(response.headers, kBillFormatHeader).has_value();
+  if (response.status == 200 && announces != reads_format_4(services_, office.key))
+    keep_formats(services_, office.key, announces ? std::optional(KnownFormats()) : std::nullopt);
   connection.idle_since = std::chrono::steady_clock::now();
   const MutexLock hold(mutex_);
   if (idle_.size() < kIdleConnectionsMax) idle_.push_back(std::move(connection));
   return OfficeReply{std::move(answer), std::move(response.body)};
+}
+
+bool OfficeClient::takes_format_4(const ChainId& home) const {
+  const Result<Region> region = directory_.home(home);
+  return region && region->office && reads_format_4(services_, region->office->key);
 }
 
 std::optional<OfficeClient::Recorded> OfficeClient::take_kept(const RequestKey& key,

@@ -37,6 +37,8 @@ class OfficeClient {
   /// help; Errc::busy for any other failure, after which the message may have taken effect.
   Result<OfficeReply> send(const ChainId& home, const Message& message,
                            const std::optional<MemberId>& clerk);
+  /// Whether the office has announced format 4 in its last answer.
+  bool takes_format_4(const ChainId& home) const;
 
  private:
   using RequestKey = std::pair<EncounterId, MessageKind>;

@@ -29,9 +29,15 @@ Result<Preview> ask_home_preview(const Services& services, OfficeClient& client,
                                  const ExportTask& task, const EncounterId& stay,
                                  const contracts::ClaimPayload& bill,
                                  const std::optional<MemberId>& clerk) {
-  Message message{.kind = MessageKind::preview, .form = task.form, .bill = travelling_bill(bill)};
+  const auto bytes = [&] { return travelling_bill(bill, client.takes_format_4(task.home)); };
+  Message message{.kind = MessageKind::preview, .form = task.form, .bill = bytes()};
   if (contracts::home_of_stay(services.state(), stay)) message.stay = stay;
-  TRY(OfficeReply reply, client.send(task.home, message, clerk));
+  Result<OfficeReply> sent = client.send(task.home, message, clerk);
+  if (Bytes now = bytes(); now != message.bill) {  // the answer has announced another format
+    message.bill = std::move(now);
+    sent = client.send(task.home, message, clerk);
+  }
+  TRY(OfficeReply reply, std::move(sent));
   if (!reply.answer.preview) return unfit_answer();
   Preview& out = *reply.answer.preview;
   if (out.currency != services.genesis.currency)
@@ -116,7 +122,7 @@ Message StayExchange::bill_message(std::uint32_t version,
               .stay = bill.stay,
               .bill_version = version,
               .form = task.form,
-              .bill = travelling_bill(payload)};
+              .bill = travelling_bill(payload, client.takes_format_4(task.home))};
   if (version == bill.newest.version) {
     out.is_waiting =
         sender.is_settling &&

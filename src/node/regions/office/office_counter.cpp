@@ -9,6 +9,7 @@
 #include "node/claims/common/reported_numbers.h"
 #include "node/claims/common/tag_scope.h"
 #include "node/claims/hospital/counter/kept_previews.h"
+#include "node/claims/hospital/discharges/bill_format.h"
 #include "node/claims/hospital/discharges/bill_gate.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
@@ -183,6 +184,7 @@ Result<Answer> OfficeCounter::preview(const ApiCall& call, const AdmittedMessage
   const bool corrects =
       contracts::find_encounter(services_.state(), stay.id) && whose && *whose == person;
   const EncounterId corrected = corrects ? stay.id : EncounterId{};
+  set_bill_format(services_, bill, /*is_exported=*/false);
   CheckedBill checked = previews_.check(bill, corrected);
   TRY(const auto holder,
       find_invoice_holder(services_, stay, reported_.tags_of(draft, stay.id, {})));

@@ -26,6 +26,7 @@ const char* defect_of_sent_bill(const contracts::ClaimPayload& bill, const ledge
       vault::normalize_person_id(bill.person.value).empty()) {
     return "the home region does not take this kind of ID number";
   }
+  if (bill.is_handed_in()) return "only a clearing centre reports an invoice that was handed in";
   if (bill.discharged_day < bill.admitted_day) return "the stay ends before it begins";
   if (bill.discharged_day > last_day) return "the discharge lies in the future";
   const auto is_on = [&](TimeMs time, std::uint32_t day) {
@@ -117,6 +118,9 @@ Result<contracts::ClaimPayload> read_sent_bill(BytesView bytes, const ledger::Ge
   bill->details.settlement_salt = {};
   bill->details.is_at_counter = false;
   bill->details.refund.reset();
+  if (!bill->context) bill->context.emplace();
+  contracts::set_fact(bill->context->facts,
+                      {contracts::BillFact::away, contracts::FactValue::kYes});
   return bill;
 }
 

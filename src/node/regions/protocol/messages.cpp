@@ -7,6 +7,8 @@
 #include "crypto/commitment.h"
 #include "ledger/evidence/evidence_facts.h"
 #include "ledger/json.h"
+#include "node/claims/hospital/discharges/bill_format.h"
+#include "node/runtime/mesh/known_formats.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -74,7 +76,8 @@ Answer unsigned_refusal(const net::HttpResponse& response) {
 
 }  // namespace
 
-Bytes travelling_bill(contracts::ClaimPayload bill) {
+Bytes travelling_bill(contracts::ClaimPayload bill, bool reads_format_4) {
+  if (!reads_format_4) lower_bill_format(bill);
   bill.records.clear();
   bill.openings = {};
   bill.details.settlement_salt = {};
@@ -159,7 +162,8 @@ net::HttpResponse signed_response(const Answer& answer, const Commitment& commit
                                   const ChainId& home, const crypto::Signer& key) {
   SignedAnswer out{commitment, compact_text(ledger::to_json_form(answer))};
   out.signature = key.sign(answer_digest(out, home).view());
-  return {.body = compact_text(ledger::to_json_form(out))};
+  return {.body = compact_text(ledger::to_json_form(out)),
+          .headers = {{kBillFormatHeader, std::to_string(KnownFormats().bill)}}};
 }
 
 net::HttpResponse refusal_response(Refusal refusal, std::string_view reason) {

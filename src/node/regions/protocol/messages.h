@@ -28,6 +28,9 @@
 namespace baolian::node::regions {
 
 inline constexpr const char* kMessagesPath = "/v1/regions/messages";
+/// Of a signed response: the newest format of bills that the office reads. It is a header, because
+/// release 0.4 refuses an answer with an unknown member.
+inline constexpr const char* kBillFormatHeader = "baolian-bill-format";
 inline constexpr std::uint32_t kRequestBytesMax = 12 << 20;
 inline constexpr std::uint32_t kAnswerBytesMax = 64 << 20;
 inline constexpr std::uint32_t kBillBytesMax = 4 << 20;
@@ -95,7 +98,7 @@ struct Message {
 std::optional<contracts::ExportedStay> exported_stay(const Message& message);
 
 /// The bill without the records, pseudonym and salts of the hospital's chain.
-Bytes travelling_bill(contracts::ClaimPayload bill);
+Bytes travelling_bill(contracts::ClaimPayload bill, bool reads_format_4);
 
 /// A message with its credential. Nothing in it expires for kEvidenceLifeMs.
 struct Request {

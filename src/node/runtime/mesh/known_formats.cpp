@@ -10,7 +10,6 @@
 namespace baolian::node {
 namespace {
 
-/// By the node's consensus key.
 constexpr Table<PublicKey, KnownFormats> kAnnouncedFormats{256, "announced_formats",
                                                            TableClass::transient};
 /// One row, with the key zero.
@@ -22,11 +21,23 @@ ChainProducts chain_products(const Services& services) {
 
 }  // namespace
 
+bool reads_format_4(const Services& services, const PublicKey& key) {
+  const auto known = or_throw(services.store.get(kAnnouncedFormats, key));
+  return known && known->product >= 4 && known->bill >= 4;
+}
+
+void keep_formats(const Services& services, const PublicKey& key,
+                  const std::optional<KnownFormats>& announced) {
+  Changes changes;
+  announced ? changes.put(kAnnouncedFormats, key, *announced)
+            : changes.erase(kAnnouncedFormats, key);
+  services.store.commit_later(std::move(changes));
+}
+
 std::vector<std::string> institutions_without_format_4(const Services& services) {
   const auto reads_it = [&](const ledger::Node& node) {
-    if (node.consensus_key == services.keys.consensus().public_key()) return true;
-    const auto known = or_throw(services.store.get(kAnnouncedFormats, node.consensus_key));
-    return known && known->product >= 4 && known->bill >= 4;
+    return node.consensus_key == services.keys.consensus().public_key() ||
+           reads_format_4(services, node.consensus_key);
   };
   std::vector<std::string> names;
   for (const ledger::Institution& one : services.members().institutions()) {
@@ -63,10 +74,7 @@ void listen_for_formats(const Services& services) {
   services.peers.listen<KnownFormats>(
       any_institution, [&services](const InstitutionId& from, const KnownFormats& announced) {
         const auto home = services.members().home_of(announced.node);
-        if (!home || home->id != from) return;
-        Changes changes;
-        changes.put(kAnnouncedFormats, announced.node, announced);
-        services.store.commit_later(std::move(changes));
+        if (home && home->id == from) keep_formats(services, announced.node, announced);
       });
 }
 
@@ -76,9 +84,7 @@ void announce_formats(const Services& services, const InstitutionId& to) {
 
 void on_node_connected(const Services& services, const InstitutionId& institution,
                        const PublicKey& node) {
-  Changes changes;
-  changes.erase(kAnnouncedFormats, node);
-  services.store.commit_later(std::move(changes));
+  keep_formats(services, node, std::nullopt);
   announce_formats(services, institution);
 }
 

@@ -4,6 +4,7 @@
 /// Threads: safe for concurrent use. A row that cannot be read throws UnreadableRow.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,12 @@ struct KnownFormats {
       FIELD(bill, "the same of bills"),
   };
 };
+
+/// By the last announcement under a node's consensus key, or the key of a clearing centre.
+bool reads_format_4(const Services& services, const PublicKey& key);
+/// nullopt ends the last announcement.
+void keep_formats(const Services& services, const PublicKey& key,
+                  const std::optional<KnownFormats>& announced);
 
 /// The names of the active institutions that have a node which has not announced format 4 since it
 /// last connected. An institution without a node reads nothing, so it lacks nothing.

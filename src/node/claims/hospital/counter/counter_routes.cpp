@@ -14,6 +14,7 @@
 #include "node/claims/hospital/counter/leave.h"
 #include "node/claims/hospital/counter/looks.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
+#include "node/claims/hospital/discharges/bill_format.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
 #include "node/claims/hospital/drafts/bill_file.h"
@@ -374,7 +375,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
   TRY(const BillFile file, bill_file_of(call, FileUse::preview));
   TagScope tags(services);
   TRY(const fhir::Discharge draft, only_bill(call, file, tags, kDraftDaysAhead));
-  const contracts::ClaimPayload& bill = draft.payload;
+  const contracts::ClaimPayload bill = as_reported(services, draft.payload, false);
   TRY(const Height recorded, record_preview(call, vault::normalize_person_id(bill.person.value)));
   TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({draft}, file.request));
   const ExaminedBill& examined = all.front();
@@ -386,7 +387,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
   const bool goes_home = task && !is_new_person && !is_filed_here(services, stay, checked);
   Preview out;
   if (goes_home) {
-    TRY(out, homes_.preview(call, *task, stay, bill));
+    TRY(out, homes_.preview(call, *task, stay, as_reported(services, draft.payload, true)));
     checked.faults = out.faults;
   }
   checked.faults.insert(checked.faults.end(), examined.faults.begin(), examined.faults.end());
@@ -448,7 +449,8 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
       has_local_claim(services, out.stay)) {
     return false;
   }
-  const Result<Preview> at_home = homes_.preview(call, task, out.stay, bill);
+  const Result<Preview> at_home =
+      homes_.preview(call, task, out.stay, as_reported(services, bill, true));
   if (!at_home) {
     if (at_home.error().code != Errc::busy) return at_home.error();
     task.failed_at = services.clock();
@@ -491,7 +493,7 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
     TRY(is_checked, check_at_home(call, in, discharge, out));
   }
   if (out.is_repeated || !out.file.request.found.empty()) return ok();
-  CheckedBill checked = previews_.check(bill, out.stay);
+  CheckedBill checked = previews_.check(as_reported(services, bill, false), out.stay);
   if (!is_checked || is_filed_here(services, out.stay, checked))
     out.file.request.found = std::move(checked.faults);
   return ok();

@@ -144,6 +144,8 @@ fhir::Discharge reversal_of(const contracts::ClaimPayload& bill, const std::stri
   out.payload.admitted_day = bill.admitted_day;
   out.payload.discharged_day = bill.discharged_day;
   out.payload.details.kind = bill.details.kind;
+  out.payload.context = bill.context;
+  if (bill.context) out.payload.context->facts.clear();
   out.source_bundle = R"({"resourceType":"Bundle","type":"collection"})";
   return out;
 }

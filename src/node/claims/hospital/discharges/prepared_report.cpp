@@ -15,6 +15,7 @@
 #include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
+#include "node/claims/hospital/discharges/bill_format.h"
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -211,6 +212,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   std::string money_note;
   TRY(state_money(out.stay.encounter, out.totals, discharge, source, money_note));
   TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
+  TRY(const auto exported, find_export(services_, out.stay.encounter));
+  if (!source.repeats) add_own_facts(services_, payload);
+  set_bill_format(services_, payload, exported.has_value());
   TRY(seal(discharge, amended, out));
   if (out.amends) {
     // A stay that was given to another person by mistake is this person's again.

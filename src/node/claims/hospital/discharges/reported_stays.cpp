@@ -10,6 +10,7 @@
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
 #include "node/claims/common/reported_numbers.h"
+#include "node/claims/hospital/discharges/bill_format.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/claims/hospital/discharges/old_reports.h"
 #include "node/claims/hospital/discharges/other_stays.h"
@@ -311,7 +312,8 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
 
 bool is_repetition(const EarlierReport& report, const contracts::ClaimPayload& bill) {
   if (report.bill == hashes_of(bill).bill) return true;
-  const contracts::ClaimPayload as_before = with_computed_rest(bill);
+  const contracts::ClaimPayload as_before =
+      with_computed_rest(report.has_facts ? bill : without_facts(bill));
   return report.bill == hashes_of(as_before).bill ||
          (report.has_decision && report.bill == hashes_of(without_format_3(as_before)).bill);
 }
@@ -323,6 +325,7 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
   Changes changes;
   changes.put(kArrivals, record_list, arrived);
   changes.put(kBills, record_list, hashes);
+  changes.put(kHashesWithFacts, record_list, Mark());
   changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
   put_names(services_, bill, hashes.bill, stay, changes);
   for (const Salt& name : names_by_person(services_, outline_of(services_, bill))) {
@@ -457,6 +460,7 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
   });
   if (const auto kept = or_throw(services_.store.get(kBills, out.state.record_list)))
     out.bill = kept->bill;
+  out.has_facts = services_.store.has(kHashesWithFacts, out.state.record_list);
   out.arrived = or_throw(services_.store.get(kArrivals, out.state.record_list))
                     .value_or(out.state.reported_at);
   // Lost after the last backup. No insurer can get the bill, no claim can be filed, or the node

@@ -45,6 +45,7 @@ struct EarlierReport {
   std::optional<Hash> bill;   ///< hash of the reported bill; nullopt if not kept
   TimeMs arrived;  ///< the message with this bill; the time of the report if that is not kept
   bool has_decision = false;  ///< a claim has a payout that cannot be replaced
+  bool has_facts = false;     ///< `bill` covers the stated facts; releases up to 0.4 read none
 
   /// Without the hash of the first bill, the node cannot tell a correction from the same bill.
   bool takes_corrections() const { return bill.has_value(); }

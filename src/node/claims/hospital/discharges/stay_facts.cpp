@@ -84,6 +84,7 @@ bool has_same_time(const StayFacts& a, const StayFacts& b) {
 
 contracts::ClaimPayload without_format_3(contracts::ClaimPayload bill) {
   bill.details = {};
+  bill.context.reset();
   for (contracts::Invoice& invoice : bill.invoices) {
     if (invoice.other_funds) invoice.aid = invoice.aid.value_or(0) + *invoice.other_funds;
     invoice.other_funds.reset();

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "crypto/hash.h"
+#include "node/claims/hospital/discharges/bill_format.h"
 #include "node/claims/hospital/duplicates/check_marks.h"
 #include "node/runtime/tables/correction_tables.h"
 #include "node/runtime/tasks/staff_task.h"
@@ -163,7 +164,7 @@ void match_earlier_versions(const Services& services, const EncounterId& stay,
   find_cancelled_invoices(services, discharge.payload, says, inbox);
   const auto is_earlier = [](const InboxEntry& one) { return one.kind == EntryKind::earlier; };
   if (says.is_cancellation() || std::ranges::none_of(inbox.entries, is_earlier)) return;
-  const std::vector<Hash> readings = earlier_readings(discharge.payload);
+  const std::vector<Hash> readings = earlier_readings(without_facts(discharge.payload));
   const bool has_calls = std::ranges::any_of(
       inbox.entries, [&](const auto& one) { return is_earlier(one) && !one.says.calls.empty(); });
   for (InboxEntry& one : inbox.entries) {

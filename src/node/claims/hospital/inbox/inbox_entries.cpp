@@ -10,6 +10,8 @@
 #include "crypto/hash.h"
 #include "formats/fhir/comparable_bill.h"
 #include "formats/fhir/money.h"
+#include "node/claims/hospital/discharges/bill_format.h"
+#include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
 #include "node/claims/hospital/inbox/earlier_versions.h"
 #include "node/persons/correspondence/patient_names.h"
@@ -18,9 +20,11 @@
 namespace baolian::node {
 namespace {
 
-/// The bill without the patient's cash, and without the personal account too.
+/// The bill without its facts; without the patient's cash; and without the personal account too.
 std::vector<Hash> bills_with_less_stated(contracts::ClaimPayload bill) {
   std::vector<Hash> out;
+  if (bill.context && !bill.context->facts.empty() && !bill.invoices.empty())
+    out.push_back(crypto::sha256(as_bytes(fhir::comparable_bill(without_facts(bill)))));
   for (const auto part : {&contracts::Invoice::cash, &contracts::Invoice::account}) {
     bool was_stated = false;
     for (contracts::Invoice& one : bill.invoices) {
@@ -73,6 +77,9 @@ std::vector<TaskFact> details_of(const contracts::ClaimPayload& bill) {
       std::min<std::uint64_t>(amounts.total - std::min(amounts.total, amounts.open), INT64_MAX);
   std::vector<TaskFact> out = {{"public_funds", "", static_cast<std::int64_t>(funds)}};
   for (const contracts::Diagnosis& one : bill.diagnoses) out.push_back({"diagnosis", one.code});
+  for (const contracts::FactValue& one :
+       bill.context ? bill.context->facts : contracts::FactValues())
+    out.push_back({"bill_fact", fmt::format("{}={}", enum_name(one.fact), value_text(one))});
   std::map<std::string, std::int64_t> sums;
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const contracts::Item& item = bill.items[i];
