@@ -21,6 +21,7 @@ export const factWords = defineWords({
   invoice: ['票据', 'Invoice'],
   cancelled_invoice: ['已作废票据', 'Cancelled invoice'],
   diagnosis: ['不同的诊断', 'Diagnosis that differs'],
+  bill_fact: ['不同的就医情形', 'Stated fact that differs'],
   public_funds: ['基金支付', 'Paid by public funds'],
   item: ['不同的项目', 'Item that differs'],
   stay: ['住院号', 'Stay'],

@@ -5,6 +5,7 @@
 #include "crypto/base64.h"
 #include "formats/fhir/fhir.h"
 #include "formats/input/product_json.h"
+#include "node/claims/common/co_insurers.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/common/publishable.h"
 #include "node/consortium/administration/product_terms_api.h"
@@ -70,11 +71,18 @@ v1::PublishedProduct published_product(const ApiCall& call, const ProductId& id)
                             contracts::civil_date_text(row->to_day), row->content,
                             row->registered_at, row->premium_sources});
     v1::PublishedVersion& listed = out.versions.back();
-    for (const contracts::Sharer& one : row->sharers) {
-      listed.sharers.push_back(
-          {one.institution, institution_name(state, one.institution), one.share});
+    if (!content && row->sharers.empty()) continue;
+    const auto sharers = co_insurers(call.services, call.node.contents, id, version);
+    std::vector<contracts::Sharer> shares;
+    for (const CoInsurer& one : sharers ? *sharers : std::vector<CoInsurer>()) {
+      listed.sharers.push_back({one.institution, one.name, one.share, one.has_approved});
+      shares.push_back({one.institution, one.share});
     }
-    listed.sharers_differ = content && !has_same_sharers(call.services, *content, row->sharers);
+    const bool is_on_chain = !row->sharers.empty() || !is_shared_by_files(*content);
+    const auto changes = changes_shares(call.services, call.node.contents, id, version, shares);
+    listed.sharers_differ =
+        !sharers || (changes && *changes) ||
+        (content && is_on_chain && !has_same_sharers(call.services, *content, shares));
   }
   out.publisher_name = institution_name(state, out.publisher);
   return out;

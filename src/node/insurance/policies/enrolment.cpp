@@ -12,6 +12,7 @@
 #include "core/normalized_text.h"
 #include "formats/input/sheet.h"
 #include "formats/input/table.h"
+#include "node/claims/common/co_insurers.h"
 #include "node/claims/common/deaths.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
@@ -421,6 +422,8 @@ Result<EnrolledProduct> read_enrolled_product(const ApiCall& call, const v1::Enr
     if (!content) {  // it may have classes
       return fail(Errc::not_found, "this node lacks the terms of the product; try again shortly");
     }
+    if (is_shared_by_files(*content))
+      TRY(check_shares_approved(services, call.node.contents, out.id, out.version));
     terms.classes = content->classes();
     terms.minor_digits = content->minor_digits;
     out.has_classes = !content->policies.classes.empty();
