@@ -241,3 +241,91 @@ TEST_CASE("explain: money by the product's currency and digits", "[adjudication]
   product.minor_digits = 0;
   CHECK(money_text(product, 1'000, Language::en) == "1,000 JPY");
 }
+
+namespace {
+
+Case with_facts(Product product, ClaimPayload payload, FactValues facts = {}) {
+  payload.context = BillContext{std::move(facts)};
+  Case out(std::move(product), std::move(payload));
+  out.engine = 6;
+  return out;
+}
+
+/// Also checks that the reasons add up to what is not paid.
+void check_letter(const Case& one, std::initializer_list<std::string> parts) {
+  const Decision decision = one.decide();
+  const std::string both = explained(one, Language::en) + explained(one, Language::zh);
+  INFO(both);
+  for (const std::string& part : parts) CHECK(has(both, part));
+  CHECK_FALSE(has(both, "{}"));
+  if (decision.outcome != Outcome::payable) return;
+  std::uint64_t sum = decision.payable;
+  for (const Shortfall& left : shortfalls(one.product, decision)) sum += left.amount;
+  CHECK(sum == balance_before(decision));
+}
+
+constexpr FactValue kUnsettled{BillFact::settled, FactValue::kNo};
+
+}  // namespace
+
+TEST_CASE("explain: the case, the unmet condition and the missing fact", "[adjudication]") {
+  Product product = full_indemnity();
+  product.groups[0].cases = {{{kUnsettled, {BillFact::premium_class, 0}}, {600'000}}};
+  const ClaimPayload stay = bill_of(5'000 * kYuan);
+  check_letter(with_facts(product, stay, {kUnsettled}),
+               {"because basic insurance did not settle the bill and your class is \"adult\", the "
+                "product pays a share (above 0.00 CNY, 60%); 2,000.00 CNY remains with you",
+                "适用上述标准，是因为本次就医未经基本医保结算，且参保类别为“成人”。"});
+  check_letter(with_facts(product, stay), {"depends on whether basic insurance made a settlement",
+                                           "取决于是否经基本医保结算"});
+  product.liabilities[0].when = {
+      kUnsettled, {BillFact::hospital_grade, 2}, {BillFact::hospital_grade, 3}};
+  check_letter(
+      with_facts(product, stay, {kUnsettled, {BillFact::hospital_grade, 1}}),
+      {"does not apply, because the hospital is of grade 1.", "不适用，因为就诊医院为 1 级医院。"});
+}
+
+TEST_CASE("explain: each sublimit with what it cut", "[adjudication]") {
+  Product product = full_indemnity();
+  product.liabilities[0].limit = 5'000 * kYuan;
+  product.sublimits = {
+      {{1}, SublimitPeriod::bed_day, SublimitMeasure::expense, 200 * kYuan, {{"", "1109", "1109"}}},
+      {{1}, SublimitPeriod::bill, SublimitMeasure::payout, 3'000 * kYuan}};
+  Case one = with_facts(product, bill({item("110900001", 1'000 * kYuan, CatalogueClass::a),
+                                       item("3", 6'000 * kYuan, CatalogueClass::a),
+                                       item("W900001", 50 * kYuan, CatalogueClass::c)}));
+  one.payload.items[0].name = "床位费";
+  check_letter(one, {"50.00 CNY is for items that this product does not cover",
+                     "床位费每床日最多计入 200.00 元，因此有 400.00 元不予赔付",
+                     "5,000.00 CNY, is reached; 1,600.00 CNY is above it",
+                     "at most 3,000.00 CNY is paid for each bill, so 2,000.00 CNY is not paid"});
+  // Basic insurance has paid 300.00 of the excess.
+  one.payload.invoices[0].basic_pool = 6'900 * kYuan;
+  check_letter(one, {"for each day in hospital; this cuts 400.00 CNY"});
+
+  product.liabilities[0].reports = {BillKind::outpatient};
+  product.sublimits = {{{1}, SublimitPeriod::year, SublimitMeasure::bills, 1}};
+  Case visit = with_facts(product, bill_of(400 * kYuan));
+  visit.payload.details.kind = ReportKind::special_outpatient;
+  visit.payload.context->is_ordinary_visit = true;
+  visit.accumulators = visit.decide().after;
+  check_letter(visit, {"Outpatient or emergency visit: 2026-03-02", "普通门急诊：",
+                       "at most 1 bill is paid in a policy year, so 400.00 CNY is not paid",
+                       "此前已赔付 1 次"});
+}
+
+TEST_CASE("explain: of a family only what is left of its deductible", "[adjudication]") {
+  Product product = full_indemnity();
+  product.groups = {
+      {1, 10'000 * kYuan, DeductibleScope::family, {{10'000 * kYuan, kPartsPerMillion}}}};
+  Case one = with_facts(product, bill_of(2'000 * kYuan));
+  one.accumulators.set(group_accumulator(1), 4'000 * kYuan);
+  check_letter(
+      one, {"of which 6,000.00 CNY was left",
+            "2,000.00 元计入家庭共用的年免赔额 10,000.00 元，由您承担；该免赔额尚余 4,000.00 元"});
+  const auto after = [&](std::uint64_t of_relatives) {
+    one.accumulators.set(group_accumulator(1), of_relatives);
+    return explained(one, Language::en) + explained(one, Language::zh);
+  };
+  CHECK(after(10'000 * kYuan) == after(77'000 * kYuan));
+}

@@ -99,6 +99,43 @@ def persons_of_a_file(actuary):
     return product, file, paid
 
 
+def conditions(actuary, persons):
+    """Facts, visits and families. `persons`: three bills that leave 20,300.00 each, the first and the last of one person."""
+    million, group = PRODUCTS / "million-medical.json", PRODUCTS / "group-outpatient.json"
+
+    def simulated(product, titles, lines, *options):
+        table = actuary.file("facts.csv", "\n".join([f"person,discharged,total,paid_by_basic,{titles},diagnosis,class_c", *(one + ",,0" for one in lines)]))
+        answer = actuary.simulate(product, table, *options)
+        return [(one["paid_fen"], one["paid_if_declined_fen"]) for one in answer["designs"]], " ".join(answer["notes"])
+
+    stays = ["a,2026-03-05,50000,0,2026-03-01,否", "b,2026-03-05,25000,0,2026-03-01,"]
+    sums, notes = simulated(million, "admitted,settled", stays, "--change", "groups/1/cases/1/ratios/1=0.6,0.5")
+    check(sums == [(39000_00, 24000_00), (35000_00, 20000_00)] and "the fact settled" in notes and "no item codes" in notes, f"{sums} {notes}")
+    visits = [f"a,2026-02-03,{total},0,{kind}" for total, kind in ((900, "普通门诊"), (600, "急诊"), (400, "11"), (400, "药店购药"))]
+    sums, notes = simulated(group, "医疗类别", visits, "--columns", "kind=E", "--change", "sublimits/3/bills=20,1")
+    check(sums == [(500_00, 500_00), (300_00, 300_00)] and "WARNING" not in notes, f"{sums} {notes}")
+    check("no bill is one" in simulated(group, "admitted,settled", stays)[1], "stays cannot price visits")
+
+    terms = json.loads(million.read_text(encoding="utf-8"))
+    terms["groups"][0]["scope"] = "family"
+    family = actuary.file("family.json", terms)
+    bills = ["m,2026-05-12,20000,11000,2026-05-10,F1", "c,2026-02-10,9000,0,2026-02-08,F1", "f,2026-09-08,8000,5500,2026-09-01,F1",
+             "x,2026-01-09,9000,1000,2026-01-02,无", "y,2026-01-09,9000,1000,2026-01-02,无"]
+    check(simulated(family, "admitted,家庭号", bills)[0] == [(10500_00, 1500_00)], "the child's bill waits for its fact")
+    check("No bill names a family" in simulated(family, "admitted,other", bills)[1], "a table without families")
+
+    def explained(product, file, *options):
+        decisions = json.loads(actuary.run("--json", "product", "explain", product, "--bill", file, *options))["decisions"]
+        return [one["payable_minor"] if one["outcome"] == "payable" else one["reasons"][0]["code"] for one in decisions]
+
+    check(explained(family, persons, "--fact", "settled=no") == [10300_00, 20300_00, 20300_00], "one deductible, and the bills' own facts")
+    unsettled = actuary.file("unsettled.json", bundles.stay(1, ADULT, [("x", 50000, "C")], funds={"basic-pool": 0}))
+    paid = [explained(million, unsettled, *options) for options in ([], ["--fact", "settled=no"], ["--class", "无社保"])]
+    check(paid == [["fact_unknown"], [24000_00], [40000_00]], paid)
+    for option, words in ("--fact=settled", "NAME=VALUE"), ("--fact=away=far", "no, yes"), ("--engine=5", "--engine 6"):
+        check(words in actuary.run("--json", "product", "explain", million, "--bill", unsettled, option, code=2), option)
+
+
 def as_explain(actuary):
     """The same bills as a table, as lines of FHIR, as a folder, and one by one in `product explain`."""
     with TABLE.open(encoding="utf-8") as file:
@@ -300,6 +337,7 @@ def test(make, programs):
     published_sums(actuary, programs.data)
     as_explain(actuary)
     product, bills, paid = persons_of_a_file(actuary)
+    conditions(actuary, bills)
     office_files(actuary)
     doubtful_tables(actuary)
     bad_input(actuary)

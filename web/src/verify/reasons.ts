@@ -134,6 +134,12 @@ export const REASONS: [code: number, name: string, zh: string, en: string][] = [
   ],
   [123, 'risk_flag', '本账单须由理赔员核对', 'an adjuster checks the bill'],
   [
+    124,
+    'fact_unknown',
+    '赔付金额取决于…，但无法从账单确定，须由人工核实',
+    'the payout depends on …, which the bill leaves open; a person finds it out',
+  ],
+  [
     207,
     'pre_existing',
     '经确认，您在连续参保开始前已因本产品约定的既往症就诊，本次费用按既往症比例赔付',

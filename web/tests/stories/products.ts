@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, lossyStory, net, type Page, press, saveBy, search, see, signIn } from '../harness';
+import { check, expectError, lossyStory, net, type Page, press, saveBy, search, see, signIn, story } from '../harness';
 
 const OFFICER = 'insurer-b-registrar';
 const NAME = { zh: '天一甬宁保（示例）', en: 'Tianyi Yongning (example)' };
@@ -45,6 +45,41 @@ lossyStory('an actuary checks a product, tries it on a bill and publishes two ve
   await page.getByRole('link', { name: 'Products' }).click();
   await page.getByRole('row', { name: /example.*Version 2/ }).waitFor();
   await check(page, 'products');
+});
+
+story('an actuary adds a conditional ratio, a sublimit and a family deductible', async () => {
+  const page = await signIn(OFFICER, '#/products');
+  await page.getByLabel('Open a product file').setInputFiles('examples/products/million-medical.json');
+  await page.getByText('Conditional ratios (1)').click();
+  await press(page, 'Add a case');
+  await see(page, 'Add at least one condition');
+  const away = page.getByRole('group', { name: 'Case 2' });
+  await away.getByLabel('Add a condition').selectOption('away');
+  await away.getByLabel('Add a condition').selectOption('referral');
+  await away.getByLabel('Ratio of tier 1').fill('80%');
+  await page.getByText('Name and scope of this coverage').click();
+  await page.getByLabel('Deductible counts').selectOption('family');
+  await page.getByLabel('ordinary visits').check();
+  const scope = page.getByRole('group', { name: 'Applies only if' });
+  await scope.getByLabel('Add a condition').selectOption('hospital_grade');
+  await scope.getByLabel('grade 2').check();
+  await page.getByText('Sublimits (2)').click();
+  await press(page, 'Add a sublimit');
+  const visits = page.getByRole('group', { name: 'Sublimit 3' });
+  await visits.getByLabel('It limits').selectOption('bills');
+  await visits.getByLabel('Period').selectOption('year');
+  await visits.getByLabel('At most').fill('20');
+  await see(page, 'Covered expenses of a family in a year');
+  await see(page, 'Terms checked: no errors');
+  await check(page, 'design-conditions');
+  await press(page, 'Publish as a new product');
+  await see(page, 'Hash on the chain');
+  await see(page, 'not settled by basic insurance and class with basic insurance: 60%');
+  await see(page, 'out of town and without referral: 80%');
+  await see(page, /^grade 3 or grade 2$/);
+  await see(page, 'up to 20 paid bills per year');
+  await see(page, 'expenses count up to 200 per bed-day');
+  await check(page, 'product-conditions');
 });
 
 lossyStory('an officer enrols a person with past cover, and the consent gets its effect', async () => {

@@ -5,7 +5,7 @@ import { config } from '../../src/core';
 import { extended, lastCrossing } from '../../src/pages/products/curve_lines';
 import { type Product, toldApart } from '../../src/pages/products/data';
 import { type Design, faultsOf, fileOf, listFilesOf, parseRatio } from '../../src/pages/products/design';
-import { addLiability, arrange, takenBy } from '../../src/pages/products/design_structure';
+import { addLiability, arrange, fitCases, takenBy } from '../../src/pages/products/design_structure';
 
 Object.assign(config, { currency: 'CNY', minor_digits: 2 });
 
@@ -13,7 +13,7 @@ const example = (name: string): Design => JSON.parse(readFileSync(`examples/prod
 const curve = (...corners: [number, number][]) => corners.map(([expense_fen, payout_fen]) => ({ expense_fen, payout_fen }));
 
 test('the form finds no fault in an example, and saves it unchanged', () => {
-  for (const name of ['tyynb-2023', 'residents-shanghai', 'employees', 'students']) {
+  for (const name of ['tyynb-2023', 'residents-shanghai', 'employees', 'students', 'million-medical', 'group-outpatient']) {
     assert.deepEqual([...faultsOf(example(name))], [], name);
     assert.deepEqual(JSON.parse(fileOf(example(name), example(name))), example(name), name);
   }
@@ -58,6 +58,19 @@ test('amounts of classes and groups follow their liabilities', () => {
   );
   assert.deepEqual(file.classes?.[0]?.deductibles, [{ group: 1, amount: '2.00' }]);
   assert.ok(!file.provenance.some(({ path }) => /^(groups.2|liabilities.(3|1.base|1.group))/.test(path)));
+});
+
+test('sublimits follow their liabilities, and cases their tiers', () => {
+  const design = example('million-medical');
+  for (const group of design.groups) {
+    group.tiers?.push({ above: '50000.00', ratio: '0.9' });
+    fitCases(group);
+  }
+  assert.deepEqual(design.groups[0]?.cases?.[0]?.ratios, ['0.6', '0.9']);
+  arrange(design, design.liabilities.slice(1));
+  const file: Design = JSON.parse(fileOf(design, example('million-medical')));
+  assert.deepEqual(file.sublimits, [{ liabilities: [1], per: 'month', payout: '50000.00' }]);
+  assert.ok(!file.provenance.some(({ path }) => /cases|items/.test(path)));
 });
 
 test('the file has the terms that the form shows', () => {

@@ -2,8 +2,9 @@
 
 import { currency, listed, money } from '../../core';
 import { Empty, Panel } from '../../ui';
+import { conditionWords, factsIn, rangesText, ratiosText, whenText } from './condition_words';
 import { extended, lastCrossing, type Point, payoutAt } from './curve_lines';
-import { nameOf, percent, plain, type Terms } from './data';
+import { type Group, nameOf, plain, type Terms } from './data';
 import { type Design, fenOf, LETTERS } from './design';
 import { words } from './words';
 
@@ -31,7 +32,7 @@ export function LiabilityName({ of }: { of: string }) {
   );
 }
 
-function Grid({ right, top, isByClaim }: { right: number; top: number; isByClaim: boolean }) {
+function Grid({ right, top, scope }: { right: number; top: number; scope: Group['scope'] }) {
   const step = gridStep(top);
   const y = (fen: number) => `${100 - (100 * fen) / top}%`;
   return (
@@ -50,7 +51,7 @@ function Grid({ right, top, isByClaim }: { right: number; top: number; isByClaim
         </text>
       ))}
       <text text-anchor="middle" x="50%" y="100%" dy="42">
-        {(isByClaim ? words.claimExpense : words.yearExpense)(currency())}
+        {{ claim: words.claimExpense, policy_year: words.yearExpense, family: words.familyExpense }[scope](currency())}
       </text>
       <text dx="-64" dy="-32">
         {words.payoutIn(currency())}
@@ -59,7 +60,7 @@ function Grid({ right, top, isByClaim }: { right: number; top: number; isByClaim
   );
 }
 
-function Chart({ lines, isByClaim, crossing }: { lines: Line[]; isByClaim: boolean; crossing?: number }) {
+function Chart({ lines, scope, crossing }: { lines: Line[]; scope: Group['scope']; crossing?: number }) {
   const right = lines[0]?.points.at(-1)?.expense_fen || 1;
   const top = (Math.max(...lines.map(({ points }) => payoutAt(points, right))) || right) * 1.05;
   const x = (fen: number) => (100 * fen) / right;
@@ -97,7 +98,7 @@ function Chart({ lines, isByClaim, crossing }: { lines: Line[]; isByClaim: boole
   };
   return (
     <svg role="img" aria-label={lines.map(told).join('; ')}>
-      <Grid right={right} top={top} isByClaim={isByClaim} />
+      <Grid right={right} top={top} scope={scope} />
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         {main.length === 1 && main.map((line) => <polygon points={`${path(line)} 100,100`} />)}
         {lines.map((line) => (
@@ -112,21 +113,25 @@ function Chart({ lines, isByClaim, crossing }: { lines: Line[]; isByClaim: boole
   );
 }
 
+export const groupOf = (file: Design, liability: number) =>
+  file.groups.find(({ id }) => id === file.liabilities[liability - 1]?.group);
+
 /** The curves of one product for a class: the usual one, and that of pre-existing diseases. */
 function linesOf(terms: Terms, liability: number, premiumClass: number, letter: string) {
-  const chosen = terms.values.liabilities.find(({ id }) => id === liability);
-  const group = terms.values.groups.find(({ id }) => id === chosen?.group);
+  const file: Design = JSON.parse(terms.file);
+  const group = groupOf(file, liability);
   const ofClass = terms.classes.find(({ id }) => id === premiumClass);
-  const own = (JSON.parse(terms.file) as Design).classes?.find(({ id }) => id === premiumClass);
-  const ownLimit = fenOf(own?.limits?.find((one) => one.liability === liability)?.amount);
-  const limit = Math.min(terms.values.total_limit, ownLimit ?? chosen?.limit ?? 0);
-  const deductible = fenOf(own?.deductibles?.find((one) => one.group === group?.id)?.amount) ?? group?.tiers[0]?.above ?? 0;
-  const tiers = group ? words.tiers(plain(deductible), listed(group.tiers.map((tier) => percent(tier.ratio)))) : words.paidInFull;
+  const own = file.classes?.find(({ id }) => id === premiumClass);
+  const ofCase = group?.cases?.find(({ when }) => factsIn(when).length === 1 && when?.class?.includes(premiumClass));
+  const deductible =
+    ofCase?.deductible ?? own?.deductibles?.find((one) => one.group === group?.id)?.amount ?? group?.tiers?.[0]?.above;
+  const ratios = ofCase?.ratios ?? group?.tiers?.map((tier) => tier.ratio);
+  const tiers = ratios ? words.tiers(plain(fenOf(deductible) ?? 0), ratiosText(ratios)) : words.paidInFull;
   const look = letter === 'B' ? 'b' : 'a';
   const line = (curves: Terms['curves'] = [], legend: string, isMain: boolean) =>
     curves
       .filter((curve) => curve.liability === liability)
-      .map(({ points }) => ({
+      .map(({ points, limit_fen: limit }) => ({
         points,
         limit,
         letter,
@@ -141,13 +146,18 @@ function Covers({ terms, liability }: { terms: Terms; liability: number }) {
   const chosen = terms.values.liabilities.find(({ id }) => id === liability);
   if (!chosen) return null;
   const isBenefit = terms.benefits.some((one) => one.liability === liability);
+  const file: Design = JSON.parse(terms.file);
+  const when = file.liabilities[liability - 1]?.when;
+  const isPartial = groupOf(file, liability)?.cases || file.sublimits?.some((one) => one.liabilities.includes(liability));
   return (
     <>
       <LiabilityName of={nameOf(chosen.name)} />
       {!isBenefit && words.covers(words[chosen.base])}
       {chosen.covered.length > 0 && words.onlyCodes(rangesText(chosen.covered))}
       {chosen.not_covered.length > 0 && words.exceptCodes(rangesText(chosen.not_covered))}
+      {when && conditionWords.onlyIf(whenText(file, when))}
       {chosen.decider === 'person' ? words.personDecides : words.engineDecides}
+      {isPartial && <span class="soft"> {conditionWords.aboutCurve}</span>}
     </>
   );
 }
@@ -192,7 +202,7 @@ export function Curve({ designs, shown = 0, liability, premiumClass }: CurveProp
     >
       {a ? (
         <div class="curve">
-          <Chart lines={lines} isByClaim={group?.scope === 'claim'} crossing={crossing?.expense} />
+          <Chart lines={lines} scope={group?.scope ?? 'policy_year'} crossing={crossing?.expense} />
         </div>
       ) : (
         <div class="grow">
@@ -206,6 +216,3 @@ export function Curve({ designs, shown = 0, liability, premiumClass }: CurveProp
     </Panel>
   );
 }
-
-export const rangesText = (ranges: { first?: string; last?: string }[]) =>
-  listed(ranges.map(({ first = '', last = first }) => (first === last ? first : `${first}–${last}`)));

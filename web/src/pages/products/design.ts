@@ -8,13 +8,28 @@ type Name = { zh: string; en: string };
 export type FileRange = { system: string; first?: string; last?: string };
 export type FileTier = { above: string; ratio: string };
 export type TierTable = 'tiers' | 'pre_existing_tiers';
-export type FileGroup = { id: number; amount: string; scope: 'claim' | 'policy_year' } & { [T in TierTable]?: FileTier[] };
+type Fact = 'settled' | 'basic_paid' | 'hospital_grade' | 'away' | 'referral' | 'emergency' | 'class';
+export type When = { [F in Fact]?: (string | number)[] };
+export type FileCase = { when?: When; ratios: string[]; pre_existing_ratios?: string[]; deductible?: string };
+export type FileGroup = { id: number; amount: string; scope: 'claim' | 'policy_year' | 'family'; cases?: FileCase[] } & {
+  [T in TierTable]?: FileTier[];
+};
+export type FileSublimit = {
+  liabilities: number[];
+  per: 'bill' | 'day' | 'month' | 'year' | 'bed_day';
+  payout?: string;
+  bills?: number | string;
+  expense?: string;
+  items?: FileRange[];
+  when?: When;
+};
 export type FileLiability = {
   id: number;
   name: Name;
   decider: string;
   base?: string;
   reports?: string[];
+  when?: When;
   covered: FileRange[];
   not_covered: FileRange[];
   group: number;
@@ -44,12 +59,17 @@ export type Design = {
   total_limit: string;
   groups: FileGroup[];
   liabilities: FileLiability[];
+  sublimits?: FileSublimit[];
   classes?: FileClass[];
   sharers?: unknown[];
   pre_existing?: FileRange[];
   excluded_diagnoses: FileRange[];
   provenance: { path: string; kind: string; source: string }[];
 };
+
+export const RATIOS_OF = { tiers: 'ratios', pre_existing_tiers: 'pre_existing_ratios' } as const;
+export const MEASURES = ['payout', 'bills', 'expense'] as const;
+export const measureOf = (sublimit: FileSublimit) => MEASURES.find((one) => sublimit[one] !== undefined) ?? 'payout';
 
 export const LETTERS = ['A', 'B'];
 export const SET_HERE = { kind: 'assumed', source: 'entered in the console' };
@@ -58,6 +78,8 @@ export const usualClasses = (): FileClass[] => [
   { id: 0, name: { zh: '成年人', en: 'adult' }, age_from: 18 },
   { id: 1, name: { zh: '未成年人', en: 'minor' }, age_from: 0, age_to: 17 },
 ];
+
+export const classesOf = (design: Design) => design.classes ?? usualClasses();
 
 /** One deductible and one ratio, for next year. */
 export function firstDesign(): Design {
@@ -90,10 +112,19 @@ function valuesOf(design: Design): Map<string, string | undefined> {
     names.map((name) => [prefix + name, JSON.stringify(holder[name])] as const);
   return new Map([
     ...of('', design, ['from', 'to', 'waiting_days', 'renewal_gap_days', 'premium_sources', 'total_limit', 'pre_existing']),
-    ...of('', design, ['excluded_diagnoses']),
-    ...design.groups.flatMap((one) => of(`groups/${one.id}/`, one, ['amount', 'scope', 'tiers', 'pre_existing_tiers'])),
+    ...of('', design, ['excluded_diagnoses', 'sublimits']),
+    ...design.groups.flatMap((one) => of(`groups/${one.id}/`, one, ['amount', 'scope', 'tiers', 'pre_existing_tiers', 'cases'])),
     ...design.liabilities.flatMap((one) => [
-      ...of(`liabilities/${one.id}/`, one, ['limit', 'benefit', 'decider', 'reports', 'covered', 'not_covered', 'diagnoses']),
+      ...of(`liabilities/${one.id}/`, one, [
+        'limit',
+        'benefit',
+        'decider',
+        'reports',
+        'when',
+        'covered',
+        'not_covered',
+        'diagnoses',
+      ]),
       ...of(`liabilities/${one.id}/`, one, one.benefit ? [] : one.group ? ['base', 'group'] : ['base']),
     ]),
     ...(design.classes ?? []).map((one) => [`classes/${one.id}`, JSON.stringify(one)] as const),
@@ -146,6 +177,16 @@ function tierFaults(faults: Faults, at: string, tiers: FileTier[], deductible: n
   }
 }
 
+function caseFaults(faults: Faults, at: string, one: FileCase) {
+  if (!one.when) faults.set(`${at}/when`, words.conditionMissing);
+  if (one.deductible !== undefined && fenOf(one.deductible) === null) faults.set(`${at}/deductible`, words.badAmount);
+  for (const [table, member] of Object.entries(RATIOS_OF)) {
+    for (const [tier, ratio] of (one[member] ?? []).entries()) {
+      if (!(Number(ratio) <= 1)) faults.set(`${at}/${table}/${tier}`, words.badRatio);
+    }
+  }
+}
+
 function classFaults(faults: Faults, one: FileClass) {
   const at = `classes/${one.id}`;
   for (const part of ['zh', 'en'] as const) if (!one.name[part].trim()) faults.set(`${at}/name/${part}`, words.nameMissing);
@@ -194,6 +235,15 @@ export function faultsOf(design: Design): Faults {
     for (const table of ['tiers', 'pre_existing_tiers'] as const) {
       tierFaults(faults, `groups/${group.id}/${table}`, group[table] ?? [], fenOf(group.amount) ?? 0);
     }
+    for (const [at, one] of (group.cases ?? []).entries()) caseFaults(faults, `groups/${group.id}/cases/${at}`, one);
+  }
+  for (const [index, one] of (design.sublimits ?? []).entries()) {
+    const [at, measure] = [`sublimits/${index}`, measureOf(one)];
+    if (measure !== 'bills') positive(`${at}/${measure}`, one[measure] ?? '');
+    else if (one.bills === 0) faults.set(`${at}/bills`, words.notZero);
+    else if (typeof one.bills === 'string') faults.set(`${at}/bills`, words.badCount);
+    if (one.liabilities.length === 0) faults.set(`${at}/liabilities`, words.liabilityMissing);
+    rangeFaults(faults, `${at}/items`, one.items ?? []);
   }
   positive('total_limit', design.total_limit);
   for (const { id, limit, benefit } of design.liabilities) {

@@ -4,8 +4,10 @@ import { createContext } from 'preact';
 import { useContext, useId, useState } from 'preact/hooks';
 import { count, listed, normalized, parseAmount, plainAmount } from '../../core';
 import { Field } from '../../ui';
+import { Button } from '../desk/claim_list';
 import { percent, plain } from './data';
-import { type Design, type Faults, parseCount, parseRatio } from './design';
+import { type Design, type Faults, type FileRange, parseCount, parseRatio } from './design';
+import { designWords } from './design_words';
 
 /** `edit` gets a copy to change. */
 export type Editing = { design: Design; faults: Faults; edit: (change: (design: Design) => unknown) => void };
@@ -112,4 +114,37 @@ export function bind<H, K extends keyof H>(
     error: faults.get(path),
     onChange: (value: H[K]) => edit((copy) => Object.assign(find(copy) as object, { [member]: value })),
   };
+}
+
+const CODE = { show: (code?: string) => code ?? '', read: (typed: string) => normalized(typed) || undefined };
+
+type RangesProps = { title: string; path: string; value: FileRange[]; onChange: (ranges: FileRange[]) => void };
+
+/** Two fields for each range, because the code of an item can have a hyphen. */
+export function Ranges({ title, path, value, onChange }: RangesProps) {
+  const { faults } = useEditing();
+  const field = (at: number, end: 'first' | 'last') => ({
+    kind: CODE,
+    value: value[at]?.[end],
+    placeholder: value[at]?.[end] === '' ? designWords.openEnd : undefined,
+    error: faults.get(`${path}/${at}/${end}`),
+    onChange: (code?: string) => onChange(value.map((one, index) => (index === at ? { ...one, [end]: code } : one))),
+  });
+  return (
+    <fieldset>
+      <legend>{title}</legend>
+      {value.map(({ system }, at) => (
+        <div class="pairs code-range">
+          <Entry label={system ? designWords.firstCodeOf(system) : designWords.firstCode} {...field(at, 'first')} />
+          <Entry label={designWords.lastCode} {...field(at, 'last')} />
+          <Button class="small plain" onClick={() => onChange(value.filter((_, index) => index !== at))}>
+            {designWords.removeCodes}
+          </Button>
+        </div>
+      ))}
+      <Button class="small plain" onClick={() => onChange([...value, { system: '' }])}>
+        {designWords.addCodes}
+      </Button>
+    </fieldset>
+  );
 }

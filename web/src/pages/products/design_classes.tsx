@@ -2,7 +2,7 @@
 
 import { count, currency } from '../../core';
 import { agesText, nameOf, plain } from './data';
-import { type Design, type FileClass, type FileLiability, fenOf, usualClasses } from './design';
+import { classesOf, type Design, type FileClass, type FileLiability, fenOf, usualClasses } from './design';
 import { AMOUNT, bind, Cell, COUNT, Entry, optional, rowLook, TEXT, useEditing } from './design_cell';
 import { designWords } from './design_words';
 import { words } from './words';
@@ -11,8 +11,6 @@ const CLASSES_MAX = 32;
 
 /** By the id of a class. A text is an entry that cannot be read. */
 export type Insured = Record<number, number | string | undefined>;
-
-export const classesOf = (design: Design) => design.classes ?? usualClasses();
 
 /** A product without classes gets them with the first change. */
 function classIn(design: Design, id: number, isCopy: boolean) {

@@ -1,51 +1,20 @@
 // What a liability covers, and what the product excludes.
 
-import { normalized } from '../../core';
 import { Checkbox, Notice, Select } from '../../ui';
 import { Button } from '../desk/claim_list';
+import { conditionWords } from './condition_words';
 import { nameOf } from './data';
-import type { Design, FileGroup, FileLiability, FileRange } from './design';
-import { bind, COUNT, Entry, optional, TEXT, useEditing } from './design_cell';
+import type { Design, FileGroup, FileLiability } from './design';
+import { bind, COUNT, Entry, optional, Ranges, TEXT, useEditing } from './design_cell';
+import { WhenFields } from './design_conditions';
 import { addGroup, addLiability, arrange, takenBy } from './design_structure';
 import { designWords } from './design_words';
 import { words } from './words';
 
-/** Of groups and automatically decided liabilities together. */
-const SUMS_MAX = 16;
+const GROUPS_MAX = 16;
+const LIABILITIES_MAX = 32;
 const BASES = ['whole_bill', 'outside_catalogue', 'inside_catalogue'] as const;
-const REPORTS = ['inpatient_discharge', 'special_outpatient', 'pharmacy_sale', 'therapy_course'] as const;
-const CODE = { show: (code?: string) => code ?? '', read: (typed: string) => normalized(typed) || undefined };
-
-type RangesProps = { title: string; path: string; value: FileRange[]; onChange: (ranges: FileRange[]) => void };
-
-/** Two fields for each range, because the code of an item can have a hyphen. */
-function Ranges({ title, path, value, onChange }: RangesProps) {
-  const { faults } = useEditing();
-  const field = (at: number, end: 'first' | 'last') => ({
-    kind: CODE,
-    value: value[at]?.[end],
-    placeholder: value[at]?.[end] === '' ? designWords.openEnd : undefined,
-    error: faults.get(`${path}/${at}/${end}`),
-    onChange: (code?: string) => onChange(value.map((one, index) => (index === at ? { ...one, [end]: code } : one))),
-  });
-  return (
-    <fieldset>
-      <legend>{title}</legend>
-      {value.map(({ system }, at) => (
-        <div class="pairs code-range">
-          <Entry label={system ? designWords.firstCodeOf(system) : designWords.firstCode} {...field(at, 'first')} />
-          <Entry label={designWords.lastCode} {...field(at, 'last')} />
-          <Button class="small plain" onClick={() => onChange(value.filter((_, index) => index !== at))}>
-            {designWords.removeCodes}
-          </Button>
-        </div>
-      ))}
-      <Button class="small plain" onClick={() => onChange([...value, { system: '' }])}>
-        {designWords.addCodes}
-      </Button>
-    </fieldset>
-  );
-}
+const REPORTS = ['inpatient_discharge', 'special_outpatient', 'pharmacy_sale', 'therapy_course', 'outpatient'] as const;
 
 function useLiability({ id }: FileLiability) {
   const editing = useEditing();
@@ -87,6 +56,7 @@ function ExpenseFields({ of }: { of: FileLiability }) {
           options={[
             ['policy_year', designWords.eachYear],
             ['claim', designWords.eachClaim],
+            ['family', designWords.eachFamily],
           ]}
         />
       )}
@@ -159,6 +129,10 @@ function LiabilityFields({ of }: { of: FileLiability }) {
         ))}
         {!of.reports && <p class="small soft">{words.usualKinds}</p>}
       </fieldset>
+      <fieldset class="entry">
+        <legend>{conditionWords.appliesIf}</legend>
+        <WhenFields {...field('when')} />
+      </fieldset>
       <Ranges title={designWords.onlyItems} path={`${at}/covered`} {...field('covered')} />
       <Ranges title={designWords.exceptItems} path={`${at}/not_covered`} {...field('not_covered')} />
       {typeof of.diagnoses !== 'string' && (
@@ -177,7 +151,7 @@ function LiabilityFields({ of }: { of: FileLiability }) {
 export function LiabilityForm({ of, onSelect }: { of: FileLiability; onSelect: (id: number) => void }) {
   const { design, faults, edit } = useEditing();
   const { groups, liabilities } = design;
-  const room = SUMS_MAX - groups.length - liabilities.filter((one) => one.decider === 'engine').length;
+  const hasRoom = liabilities.length < LIABILITIES_MAX;
   const button = (label: string, selected: number, change: (copy: Design) => void) => (
     <Button
       class="small plain"
@@ -207,8 +181,10 @@ export function LiabilityForm({ of, onSelect }: { of: FileLiability; onSelect: (
         return earlier && <Notice tone="warn">{designWords.taken(nameOf(one.name), nameOf(earlier.name))}</Notice>;
       })}
       <div class="row links">
-        {room > 1 && button(designWords.addLiability, liabilities.length + 1, (copy) => addLiability(copy, false))}
-        {room > 0 && button(designWords.addBenefit, liabilities.length + 1, (copy) => addLiability(copy, true))}
+        {hasRoom &&
+          groups.length < GROUPS_MAX &&
+          button(designWords.addLiability, liabilities.length + 1, (copy) => addLiability(copy, false))}
+        {hasRoom && button(designWords.addBenefit, liabilities.length + 1, (copy) => addLiability(copy, true))}
         {of.id > 1 && button(designWords.moveUp, of.id - 1, moveUp)}
         {liabilities.length > 1 && button(designWords.removeLiability, 1, remove)}
       </div>

@@ -1,7 +1,7 @@
 // Adds, moves and removes liabilities. A product numbers them and its groups without gaps.
 
 import { plainAmount } from '../../core';
-import { type Design, type FileLiability, SET_HERE } from './design';
+import { type Design, type FileGroup, type FileLiability, SET_HERE } from './design';
 
 /** The sources under this path described something else. */
 function resetSource(design: Design, path: string, exists: boolean) {
@@ -17,7 +17,7 @@ function renumber(design: Design, part: 'groups' | 'liabilities', kept: { id: nu
   return numbers;
 }
 
-/** Keeps these liabilities in this order, and the groups that they use. The amounts of classes follow. */
+/** Keeps these liabilities in this order, and the groups that they use. Sublimits and the amounts of classes follow. */
 export function arrange(design: Design, kept: FileLiability[]) {
   const hasOwnTiers = () => design.groups.some((one) => one.pre_existing_tiers?.length);
   const hadOwnTiers = hasOwnTiers();
@@ -27,11 +27,22 @@ export function arrange(design: Design, kept: FileLiability[]) {
   if (hadOwnTiers && !hasOwnTiers()) design.pre_existing = undefined;
   const liabilities = renumber(design, 'liabilities', kept);
   for (const one of design.liabilities) one.group = groups.get(one.group) ?? 0;
+  for (const one of design.sublimits ?? []) one.liabilities = one.liabilities.flatMap((id) => liabilities.get(id) ?? []);
+  design.sublimits = design.sublimits?.filter((one) => one.liabilities.length);
+  if (!design.sublimits?.length) design.sublimits = undefined;
   for (const one of design.classes ?? []) {
     one.deductibles = one.deductibles?.map((own) => ({ ...own, group: groups.get(own.group) ?? 0 })).filter((own) => own.group);
     one.limits = one.limits
       ?.map((own) => ({ ...own, liability: liabilities.get(own.liability) ?? 0 }))
       .filter((own) => own.liability);
+  }
+}
+
+/** Each case has one ratio for each tier. A new one is that of the tier. */
+export function fitCases({ cases = [], tiers = [], pre_existing_tiers: lower }: FileGroup) {
+  for (const one of cases) {
+    one.ratios = tiers.map(({ ratio }, at) => one.ratios[at] ?? ratio);
+    one.pre_existing_ratios = lower?.map(({ ratio }, at) => one.pre_existing_ratios?.[at] ?? ratio);
   }
 }
 
@@ -62,6 +73,8 @@ export function takenBy(design: Design, of: FileLiability) {
     one.covered.length ||
     one.not_covered.length ||
     one.diagnoses ||
+    one.when ||
+    (!one.reports && of.reports?.includes('outpatient')) ||
     (one.reports && !of.reports?.every((kind) => one.reports?.includes(kind)));
   const before = takesItems(of) ? design.liabilities.slice(0, of.id - 1) : [];
   return before.find((one) => takesItems(one) && !isNarrow(one) && ['whole_bill', of.base].includes(one.base));

@@ -4,6 +4,7 @@ import { currency, plainAmount } from '../../core';
 import { Checkbox } from '../../ui';
 import { type Design, type FileGroup, type FileTier, fenOf, type TierTable } from './design';
 import { AMOUNT, bind, Cell, Entry, optional, RANGES, RATIO, useEditing } from './design_cell';
+import { fitCases } from './design_structure';
 import { designWords } from './design_words';
 import { words } from './words';
 
@@ -34,7 +35,12 @@ function Tiers({ id, table, title }: { id: number; table: TierTable; title: stri
       type="button"
       class="button small plain"
       aria-label={named(label)}
-      onClick={() => editing.edit((design) => change(tiersIn(design)))}
+      onClick={() =>
+        editing.edit((design) => {
+          change(tiersIn(design));
+          fitCases(groupIn(design, id));
+        })
+      }
     >
       {label}
     </button>
@@ -90,6 +96,7 @@ export function GroupForm({ id, mark }: { id: number; mark: string }) {
   const setOwnTiers = (isOn: boolean) =>
     editing.edit((design) => {
       groupIn(design, id).pre_existing_tiers = isOn ? structuredClone(group.tiers) : undefined;
+      fitCases(groupIn(design, id));
       if (!design.groups.some((one) => one.pre_existing_tiers)) design.pre_existing = undefined;
     });
   return (

@@ -5,9 +5,10 @@ import { download, readBase64, readTextFile, useLoad } from '../../core';
 import { common, ErrorNote, FileButton, Head, Loaded, Loading, NodeText, Notice, Panel, Tabs } from '../../ui';
 import { Curve, markOf } from './curve';
 import { checkProduct, type ListFile, nameOf } from './data';
-import { type Design, type FileClass, type FileLiability, faultsOf, fileOf, LETTERS, listFilesOf } from './design';
+import { classesOf, type Design, type FileClass, type FileLiability, faultsOf, fileOf, LETTERS, listFilesOf } from './design';
 import { type Editing, EditingContext } from './design_cell';
-import { ClassesForm, classesOf, type Insured } from './design_classes';
+import { ClassesForm, type Insured } from './design_classes';
+import { CasesForm, SublimitsForm } from './design_conditions';
 import { BenefitForm, FrameForm, LimitsForm } from './design_form';
 import { ExclusionsForm, LiabilityForm } from './design_liabilities';
 import { GroupForm } from './design_tiers';
@@ -114,8 +115,10 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
               <div class="terms" key={at}>
                 {liability.benefit && <BenefitForm id={liability.id} per={liability.benefit.per} />}
                 {liability.group > 0 && <GroupForm id={liability.group} mark={markOf(nameOf(liability.name))} />}
+                {liability.group > 0 && <CasesForm id={liability.group} />}
                 <LimitsForm chosen={liability.id} onSelect={setLiability} />
                 <LiabilityForm of={liability} onSelect={setLiability} />
+                <SublimitsForm liability={liability.id} />
                 <ExclusionsForm />
                 <ClassesForm
                   chosen={chosenClass}

@@ -62,4 +62,11 @@ export const billColumnWords = defineWords({
   equal_persons: ['同类人数', 'Equal persons'],
   class: ['投保版本', 'Class'],
   pre_existing: ['既往症', 'Pre-existing disease'],
+  family: ['家庭号', 'Family'],
+  kind: ['账单类型', 'Kind of bill'],
+  settled: ['是否经医保结算', 'Settled by basic insurance'],
+  hospital_grade: ['医院等级', 'Hospital grade'],
+  away: ['是否异地就医', 'Out of town'],
+  referral: ['是否转诊或备案', 'Referral'],
+  emergency: ['是否急诊', 'Emergency'],
 });

@@ -4,7 +4,8 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { amount, currency, language, listed, money, type PostAnswer, useLoad } from '../../core';
 import { Facts, FileButton, Loaded, NodeText, Notice, Panel } from '../../ui';
-import { Curve, LiabilityName, markOf, rangesText } from './curve';
+import { caseText, conditionWords, rangesText, sublimitText, whenText } from './condition_words';
+import { Curve, groupOf, LiabilityName, markOf } from './curve';
 import { agesText, checkProduct, type Group, type ListFile, nameOf, percent, plain, type Terms } from './data';
 import type { Design } from './design';
 import { words } from './words';
@@ -68,6 +69,8 @@ function Values({ terms, liability, onSelect, children }: ValuesProps) {
   const group = values.groups.find(({ id }) => id === chosen?.group);
   const kinds = (chosen && terms.kinds[values.liabilities.indexOf(chosen)]?.reports) ?? [];
   const sharing = values.liabilities.filter((one) => one.group === group?.id && one.id !== liability);
+  const lines = (texts: string[] = []) => texts.length > 0 && texts.map((text) => <p>{text}</p>);
+  const sublimits = file.sublimits?.filter((one) => one.liabilities.includes(liability));
   return (
     <div class="terms">
       <table>
@@ -98,6 +101,9 @@ function Values({ terms, liability, onSelect, children }: ValuesProps) {
       {file.classes && children}
       <Facts
         rows={[
+          [conditionWords.appliesIf, whenText(file, file.liabilities[liability - 1]?.when)],
+          [conditionWords.cases, lines(groupOf(file, liability)?.cases?.map((one) => caseText(file, one)))],
+          [conditionWords.sublimits, lines(sublimits?.map((one) => sublimitText(file, one, liability)))],
           [words.sharedWith, listed(sharing.map(({ name }) => nameOf(name)))],
           [words.kinds(markOf(nameOf(chosen?.name))), listed(kinds.map((kind) => words[kind])) || words.usualKinds],
           [words.coveredDate, words[values.cover_basis]],
