@@ -37,7 +37,8 @@ ProductJson* part_named(ProductJson& whole, const std::string& name) {
   return nullptr;
 }
 
-/// The first tier begins at the new deductible. Tiers that the deductible has passed are dropped, with their ratios in the cases.
+/// The first tier begins at the new deductible. Tiers that the deductible has passed are dropped,
+/// with their ratios in the cases.
 Result<void> move_first_tiers(ProductJson& group, unsigned minor_digits) {
   const std::string deductible = group["amount"].get<std::string>();
   TRY(const std::uint64_t amount, fhir::parse_amount(deductible, minor_digits));

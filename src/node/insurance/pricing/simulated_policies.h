@@ -1,4 +1,4 @@
-/// The policies that one person or family would have under a design, and what they pay for the bills.
+/// The policies that one person or family would have under a design, and what they pay.
 #pragma once
 
 #include <cstdint>
@@ -38,7 +38,8 @@ class PolicySimulator {
  public:
   explicit PolicySimulator(const Design& design);
 
-  /// `payloads` are those of the `bills` of one person or family. The diagnoses of a table get a code system.
+  /// `payloads` are those of the `bills` of one person or family. The diagnoses of a table get a
+  /// code system.
   std::vector<SimulatedPolicy> decide(std::span<const Bill> bills,
                                       std::span<contracts::ClaimPayload> payloads,
                                       BillCounts& counts) const;
