@@ -282,7 +282,10 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   ClaimPayload& payload = discharge.payload;
   TRY(const BundleEntry* patient, patient_of(bundle, encounter));
   TRY(payload.encounter_number, encounter_number(encounter));
-  TRY(discharge.identifiers, identifiers_of(encounter));
+  // Two visits of a day share the number of the patient's file, and are no versions of one.
+  if (!stay.is_ordinary_visit) {
+    TRY(discharge.identifiers, identifiers_of(encounter));
+  }
   discharge.is_numbered_by_id = is_only_id(encounter, payload.encounter_number);
   TRY(read_period(stay, options, discharge));
   TRY(payload.person,
@@ -457,8 +460,9 @@ Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& opti
   return out;
 }
 
-Result<Discharge> read_national_stay(const StayCalls& calls, FhirOptions options,
-                                     std::vector<std::string>& notes) {
+/// None: a sale that is passed over.
+Result<std::optional<Discharge>> read_national_stay(const StayCalls& calls, FhirOptions options,
+                                                    std::vector<std::string>& notes) {
   options.may_skip_all = false;
   for (const NationalCall& call : calls.calls) {
     TRY(check_provider_codes({call.provider}, options.provider_codes, call.place()));
@@ -468,7 +472,9 @@ Result<Discharge> read_national_stay(const StayCalls& calls, FhirOptions options
     }
   }
   TRY(NationalStay stay, replay_calls(calls, options.is_draft));
-  TRY(const std::string bundle, national_bundle(calls.number, stay, options));
+  TRY(const CareKind kind, kind_of_care(stay));
+  if (kind == CareKind::sale && !options.may_sell) return std::optional<Discharge>();
+  TRY(const std::string bundle, national_bundle(calls.number, stay, kind, options));
   const std::string place = stay.invoices.back().call->place();
   TRY(DischargeFile file, with_place(place + ", as FHIR", read_bundle(bundle, options)));
   Discharge out = std::move(file.discharges.front());
@@ -482,30 +488,38 @@ Result<Discharge> read_national_stay(const StayCalls& calls, FhirOptions options
     notes.push_back(place +
                     ": open lines that are not billed yet: " + std::to_string(stay.unbilled_lines));
   }
-  return out;
+  return std::optional(std::move(out));
 }
 
 Result<DischargeFile> read_national_calls(std::string_view text, const FhirOptions& options) {
   TRY(const JsonNode tree, parse_national_calls(text));
   DischargeFile out;
-  TRY(const std::vector<StayCalls> stays, calls_by_stay(tree, out.passed_over));
+  TRY(const std::vector<StayCalls> stays, calls_by_stay(tree, options.is_draft, out.passed_over));
   if (stays.size() > kDischargesMax) {
     return fail(Errc::limit_exceeded,
                 "a file has at most " + std::to_string(kDischargesMax) + " stays; split it");
   }
-  if (stays.empty()) {
-    return fail(Errc::fhir_no_encounter,
-                "the file has no successful call of a stay (2401, 2301, 2402, 2304)");
-  }
   out.discharges.reserve(stays.size());
+  std::size_t sales = 0;
   for (const StayCalls& stay : stays) {
     if (auto discharge = read_national_stay(stay, options, out.passed_over)) {
-      out.discharges.push_back(*std::move(discharge));
+      if (*discharge) out.discharges.push_back(**std::move(discharge));
+      if (!*discharge) ++sales;
     } else {
       out.skipped.push_back({stay.number, discharge.error(), /*has_bill=*/true});
       out.skipped.back().cancels =
           std::ranges::any_of(stay.calls, [](const auto& call) { return call.infno == "2305"; });
     }
+  }
+  if (sales > 0) {
+    out.passed_over.push_back("only a pharmacy reports sales; passed over: " +
+                              std::to_string(sales));
+  }
+  if (sales == stays.size()) {
+    return fail(
+        Errc::fhir_no_encounter,
+        "the file has no successful call of a stay (2401, 2301, 2402, 2304), and no settled "
+        "visit (2207) or, at a pharmacy, sale (2102)");
   }
   if (out.discharges.empty() && !options.may_skip_all) return out.skipped.front().error;
   return out;

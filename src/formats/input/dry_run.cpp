@@ -67,12 +67,19 @@ std::string number_defect(const ClaimPayload& payload) {
   return number ? number->defect : number.error().context;
 }
 
-/// What only bill format 3 has, one line each.
+contracts::FactValues stated_facts(const fhir::Discharge& discharge) {
+  return discharge.payload.context.value_or(contracts::BillContext{}).facts;
+}
+
+/// What bill formats 3 and 4 add, one line each.
 std::string details_text(const fhir::Discharge& discharge) {
   const contracts::BillDetails& details = discharge.payload.details;
   std::string out;
   const auto add_line = [&](std::string_view what) { out += fmt::format("  {} \n", what); };
-  if (details.kind != contracts::ReportKind::inpatient_discharge) add_line(enum_name(details.kind));
+  if (details.kind != contracts::ReportKind::inpatient_discharge)
+    add_line(enum_name(discharge.payload.kind()));
+  for (const contracts::FactValue& one : stated_facts(discharge))
+    out += fmt::format("  {}: {}\n", enum_name(one.fact), contracts::value_text(one));
   if (details.is_interim) add_line("interim bill: the stay goes on");
   if (discharge.is_reversed) add_line("reversed: all invoices are cancelled");
   if (!details.settlement_number.empty()) {
@@ -96,8 +103,10 @@ std::string details_text(const fhir::Discharge& discharge) {
 void add_details(Json& out, const fhir::Discharge& discharge) {
   const contracts::BillDetails& details = discharge.payload.details;
   if (details.kind != contracts::ReportKind::inpatient_discharge) {
-    out["kind"] = enum_name(details.kind);
+    out["kind"] = enum_name(discharge.payload.kind());
   }
+  for (const contracts::FactValue& one : stated_facts(discharge))
+    out["facts"][std::string(enum_name(one.fact))] = contracts::value_text(one);
   if (details.is_interim) out["interim"] = true;
   if (discharge.is_reversed) out["reversed"] = true;
   if (!details.settlement_number.empty()) out["settlement_number"] = details.settlement_number;

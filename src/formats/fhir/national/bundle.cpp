@@ -18,7 +18,7 @@ namespace {
 
 constexpr const char* kOwnNames = "https://baolian.example/fhir/";
 constexpr const char* kResidentNumbers = "urn:oid:2.16.156.10011.1.3";
-constexpr const char* kOfStay = R"("encounter":[{"reference":"Encounter/stay"}])";
+constexpr const char* kOfStay = R"(,"encounter":[{"reference":"Encounter/stay"}])";
 /// Sums of all lines of a stay then fit.
 constexpr std::uint64_t kCallFenMax = 100'000'000'000'000;
 
@@ -93,6 +93,7 @@ struct NationalItems {
   JsonTexts team;
   std::map<std::string, std::size_t> doctors;
   std::int64_t class_c = 0;
+  bool is_of_sale = false;
 
   Result<void> add(const FeeLine& line, int zone) {
     const std::string place = line.call->place() + ": line " + std::to_string(line.position);
@@ -160,8 +161,8 @@ struct NationalItems {
       codes.push_back(coding_json(fmt::format("{}CodeSystem/{}", kOwnNames, system), code));
     }
     std::string out = fmt::format(
-        R"("productOrService":{{"coding":[{}]{}}},"servicedDate":"{}",{})", fmt::join(codes, ","),
-        name.empty() ? "" : ",\"text\":" + json_quoted(name), day, kOfStay);
+        R"("productOrService":{{"coding":[{}]{}}},"servicedDate":"{}"{})", fmt::join(codes, ","),
+        name.empty() ? "" : ",\"text\":" + json_quoted(name), day, is_of_sale ? "" : kOfStay);
     const std::string doctor = field_of(&line, "bilg_dr_codg");
     if (doctor.empty()) return out;
     const auto [found, is_new] = doctors.try_emplace(doctor, team.size() + 1);
@@ -203,17 +204,25 @@ Result<std::string> payment_extensions(const NationalInvoice& invoice) {
                      kOwnNames, json_quoted(invoice.setl_id));
 }
 
+std::string settled_extension() {
+  return fmt::format(R"({{"url":"{}StructureDefinition/bill-facts",)"
+                     R"("extension":[{{"url":"settled","valueCode":"yes"}}]}})",
+                     kOwnNames);
+}
+
 /// The members of a valid Claim that have its amounts.
-Result<std::string> amount_members(const NationalInvoice& invoice, int zone) {
+Result<std::string> amount_members(const NationalInvoice& invoice, bool is_sale, int zone) {
   const NationalCall& call = *invoice.call;
   TRY(const std::int64_t total, settled_fen(invoice, "medfee_sumamt"));
   TRY(const std::int64_t own, fen_of(invoice.settlement, "fulamt_ownpay_amt", call.place()));
   TRY(const std::int64_t above, fen_of(invoice.settlement, "overlmt_selfpay", call.place()));
-  TRY(const std::string extensions, payment_extensions(invoice));
+  TRY(std::string extensions, payment_extensions(invoice));
+  if (is_sale) extensions += ',' + settled_extension();
   if (invoice.lines.empty()) {
-    return call.refuse("the settlement has no line; add its calls 2301, or its 5204");
+    return call.refuse("the settlement has no line; add its calls 2301 or 2204, or its 5204");
   }
   NationalItems lines;
+  lines.is_of_sale = is_sale;
   for (const FeeLine& line : invoice.lines) TRY(lines.add(line, zone));
   if (lines.class_c != own + above) {
     return call.refuse(
@@ -226,16 +235,21 @@ Result<std::string> amount_members(const NationalInvoice& invoice, int zone) {
                      fmt::join(lines.items, ","));
 }
 
-std::string claim_json(const NationalInvoice& invoice, std::size_t id, const std::string& members) {
+/// `sale`: its number; empty if the invoice is of an Encounter.
+std::string claim_json(const NationalInvoice& invoice, std::size_t id, const std::string& sale,
+                       const std::string& members) {
   JsonTexts numbers;
-  for (const auto& [name, value] : {std::pair("code", invoice.code), {"number", invoice.number}}) {
+  for (const auto& [name, value] : {std::pair("invoice-code", invoice.code),
+                                    {"invoice-number", invoice.number},
+                                    {"sale-number", sale}}) {
     if (value.empty()) continue;
-    numbers.push_back(fmt::format(R"({{"system":"{}NamingSystem/invoice-{}","value":{}}})",
-                                  kOwnNames, name, json_quoted(value)));
+    numbers.push_back(fmt::format(R"({{"system":"{}NamingSystem/{}","value":{}}})", kOwnNames, name,
+                                  json_quoted(value)));
   }
   return fmt::format(R"({{"resourceType":"Claim","id":"invoice-{}","identifier":[{}],"type":{},)"
                      R"("use":"claim","patient":{{"reference":"Patient/patient"}},{}}})",
-                     id, fmt::join(numbers, ","), hl7_concept("claim-type", "institutional"),
+                     id, fmt::join(numbers, ","),
+                     hl7_concept("claim-type", sale.empty() ? "institutional" : "pharmacy"),
                      members);
 }
 
@@ -248,6 +262,8 @@ Result<std::string> diagnosis_member(const NationalStay& stay) {
                               json_quoted(one.code), hl7_concept("ex-diagnosistype", one.type)));
   }
   if (!out.empty()) return fmt::format(R"(,"diagnosis":[{}])", fmt::join(out, ","));
+  // A registration fee is settled before any diagnosis.
+  if (stay.series != CallSeries::stay) return std::string();
   return (stay.discharge != nullptr ? stay.discharge : stay.admission)
       ->refuse("diseinfo has no diag_code of ICD-10");
 }
@@ -284,7 +300,7 @@ Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& op
         read_person_number(field_of(invoice.settlement, "certno"), options.person_id_systems);
     if (!read) return refuse("certno: " + read.error().context);
     if (!number.empty() && number != read->number) {
-      return refuse("certno differs from that of an earlier 2304; a stay is of one person");
+      return refuse("certno differs from that of an earlier settlement; a stay is of one person");
     }
     number = read->number;
     const std::string written = field_of(invoice.settlement, "psn_name");
@@ -298,56 +314,85 @@ Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& op
                      deceased_member(stay, options.utc_offset_minutes));
 }
 
+Result<std::string> start_time(const NationalStay& stay, int zone) {
+  const NationalCall& call = *stay.admission;
+  const char* const of_stay = call.infno == "2401" ? "mdtrtinfo" : "adminfo";
+  const char* const of_other = call.series == CallSeries::sale ? "druginfo" : "data";
+  return local_time(member_in(call.input, call.series == CallSeries::stay ? of_stay : of_other),
+                    "begntime", call.place(), zone);
+}
+
 /// The time of the latest line, or `start` if that is later.
-std::string latest_time(const NationalStay& stay, std::string start, int zone) {
-  for (const FeeLine& line : stay.uploaded) {
+std::string latest_time(const std::vector<FeeLine>& lines, std::string start, int zone) {
+  for (const FeeLine& line : lines) {
     const auto time = local_time(line.charge, "fee_ocur_time", "", zone);
     if (time && *time > start) start = *time;
   }
   return start;
 }
 
-std::string settled_extension() {
-  return fmt::format(R"({{"url":"{}StructureDefinition/bill-facts",)"
-                     R"("extension":[{{"url":"settled","valueCode":"yes"}}]}})",
-                     kOwnNames);
+std::string encounter_extensions(const NationalStay& stay, CareKind kind) {
+  std::string out = settled_extension();
+  if (kind == CareKind::stay) return out;
+  const bool is_special = kind == CareKind::special_visit;
+  out += fmt::format(R"(,{{"url":"{}StructureDefinition/report-kind","valueCode":"{}"}})",
+                     kOwnNames, is_special ? "special-outpatient" : "outpatient");
+  const std::string disease = field_of(stay.consultation, "dise_codg");
+  if (!is_special || disease.empty()) return out;
+  return out + fmt::format(R"(,{{"url":"{}StructureDefinition/special-disease",)"
+                           R"("extension":[{{"url":"code","valueString":{}}}]}})",
+                           kOwnNames, json_quoted(disease));
+}
+
+/// The members of a sale's Claim that stand for an Encounter, each with its comma.
+Result<std::string> sale_members(NationalStay& stay, const NationalInvoice& invoice, int zone) {
+  TRY(const std::string start, start_time(stay, zone));
+  const std::string out = fmt::format(R"(,"billablePeriod":{{"start":"{}"}})", start);
+  const std::string prescription = prescription_of_sale(invoice, stay.notes);
+  if (prescription.empty()) return out;
+  return out + R"(,"prescription":{"identifier":{"value":)" + json_quoted(prescription) + "}}";
 }
 
 /// `last`: the last valid invoice, else the last one.
 Result<std::string> encounter_json(const std::string& number, const NationalStay& stay,
-                                   const NationalInvoice& last, int zone) {
-  const NationalCall& admission = *stay.admission;
-  TRY(const std::string start,
-      local_time(member_in(admission.input, admission.infno == "2401" ? "mdtrtinfo" : "adminfo"),
-                 "begntime", admission.place(), zone));
+                                   CareKind kind, const NationalInvoice& last, int zone) {
+  TRY(const std::string start, start_time(stay, zone));
   const JsonNode* discharge =
       stay.discharge != nullptr ? member_in(stay.discharge->input, "dscginfo") : nullptr;
   std::string end;
-  if (last.is_interim && !last.is_cancelled) {
+  if (kind != CareKind::stay) {
+    end = start;  // no call ends a visit
+    for (const NationalInvoice& one : stay.invoices) end = latest_time(one.lines, end, zone);
+  } else if (last.is_interim && !last.is_cancelled) {
     discharge = nullptr;
   } else if (stay.discharge != nullptr) {
     TRY(end, local_time(discharge, "endtime", stay.discharge->place(), zone));
   } else if (last.is_cancelled || last.call->infno == "2303") {
-    end = latest_time(stay, start, zone);
+    end = latest_time(stay.uploaded, start, zone);
   } else {
     return last.call->refuse("a final bill needs its 2402 (discharge); send all calls of the stay");
   }
-  const std::string department = field_of(discharge, "dscg_dept_name");
+  const std::string department =
+      kind == CareKind::stay ? field_of(discharge, "dscg_dept_name")
+                             : field_of(member_in(stay.admission->input, "data"), "dept_name");
+  const char* const of_visit = kind == CareKind::emergency ? "EMER" : "AMB";
   return fmt::format(
       R"({{"resourceType":"Encounter","id":"stay","identifier":[{{"type":{},"value":{}}}],)"
       R"("status":"{}","class":{},"subject":{{"reference":"Patient/patient"}},)"
       R"("period":{{"start":"{}"{}}}{},"extension":[{}]}})",
       hl7_concept("v2-0203", "VN"), json_quoted(number), end.empty() ? "in-progress" : "finished",
-      coding_json("http://terminology.hl7.org/CodeSystem/v3-ActCode", "IMP"), start,
-      end.empty() ? "" : ",\"end\":" + json_quoted(end),
+      coding_json("http://terminology.hl7.org/CodeSystem/v3-ActCode",
+                  kind == CareKind::stay ? "IMP" : of_visit),
+      start, end.empty() ? "" : ",\"end\":" + json_quoted(end),
       department.empty() ? "" : R"(,"serviceType":{"text":)" + json_quoted(department) + '}',
-      settled_extension());
+      encounter_extensions(stay, kind));
 }
 
 }  // namespace
 
-Result<std::string> national_bundle(const std::string& number, const NationalStay& stay,
+Result<std::string> national_bundle(const std::string& number, NationalStay& stay, CareKind kind,
                                     const FhirOptions& options) {
+  const int zone = options.utc_offset_minutes;
   std::vector<const NationalInvoice*> valid;
   std::size_t lines = 0;
   for (const NationalInvoice& one : stay.invoices) {
@@ -365,20 +410,29 @@ Result<std::string> national_bundle(const std::string& number, const NationalSta
     TRY(const std::int64_t total, settled_fen(last, "medfee_sumamt"));
     if (total == 0) valid.pop_back();
   }
-  JsonTexts resources(2);
+  JsonTexts resources(1);
   TRY(resources[0], patient_json(stay, options));
-  TRY(resources[1], encounter_json(number, stay, last, options.utc_offset_minutes));
+  const bool is_sale = kind == CareKind::sale;
+  const std::string sale = is_sale ? number : "";
+  std::string of_sale;
+  if (is_sale) {
+    TRY(of_sale, sale_members(stay, valid.empty() ? last : *valid.front(), zone));
+  } else {
+    TRY(resources.emplace_back(), encounter_json(number, stay, kind, last, zone));
+  }
   for (std::size_t i = 0; i < valid.size(); ++i) {
-    TRY(std::string members, amount_members(*valid[i], options.utc_offset_minutes));
+    TRY(std::string members, amount_members(*valid[i], is_sale, zone));
     if (i + 1 == valid.size()) {
       TRY(const std::string diagnoses, diagnosis_member(stay));
       members += diagnoses;
     }
-    resources.push_back(claim_json(*valid[i], i + 1, members));
+    resources.push_back(claim_json(*valid[i], i + 1, sale, members + of_sale));
   }
   if (valid.empty()) {
-    resources.push_back(claim_json(
-        last, 1, fmt::format(R"("status":"cancelled","item":[{{"sequence":1,{}}}])", kOfStay)));
+    resources.push_back(
+        claim_json(last, 1, sale,
+                   fmt::format(R"("status":"cancelled","item":[{{"sequence":1{}}}]{})",
+                               is_sale ? "" : kOfStay, of_sale)));
   }
   return fmt::format(
       R"({{"resourceType":"Bundle","type":"collection","entry":[{{"resource":{}}}]}})",

@@ -5,12 +5,13 @@
 #include <string>
 
 #include "formats/fhir/fhir.h"
-#include "formats/fhir/national/stay.h"
+#include "formats/fhir/national/visit.h"
 
 namespace baolian::fhir {
 
+/// Adds to the notes of `stay`.
 /// Returns: Errc::fhir_invalid, fhir_no_person, bad_amount or limit_exceeded, with call and field.
-Result<std::string> national_bundle(const std::string& number, const NationalStay& stay,
+Result<std::string> national_bundle(const std::string& number, NationalStay& stay, CareKind kind,
                                     const FhirOptions& options);
 
 }  // namespace baolian::fhir

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <ranges>
+#include <set>
 
 #include "core/normalized_text.h"
 #include "formats/fhir/fhir_bundle.h"
@@ -21,6 +23,11 @@ constexpr std::array<std::string_view, 3> kInformingCalls{"2303", "4101", "5204"
 
 bool is_changing(const NationalCall& call) {
   return std::ranges::count(kChangingCalls, call.infno) > 0;
+}
+
+/// The platform makes the number of a stay in its answer to such a call.
+bool begins_stay(const NationalCall& call) {
+  return call.infno == "2401" || (call.series == CallSeries::sale && call.infno != "2305");
 }
 
 std::string shown_id(const std::string& id) {
@@ -60,6 +67,12 @@ Result<std::vector<NationalCall>> paired_calls(const JsonNode& file) {
       out.back().provider = field_of(&one, "fixmedins_code");
     }
     TRY(take_answer(one, out.back()));
+  }
+  for (NationalCall& call : out) {
+    if (call.infno.size() != 4) continue;
+    const CallKind kind = kind_of_call(call.name);
+    call.infno = kind.of_stay;
+    call.series = kind.series;
   }
   return out;
 }
@@ -130,8 +143,7 @@ Result<void> apply_revocations(std::vector<NationalCall>& calls, std::vector<std
 std::map<std::string, std::string> stay_numbers(const NationalCall& call) {
   std::map<std::string, std::string> out;
   for (const JsonNode* part : {call.input, call.output}) {
-    // The request of an admission cannot know it yet.
-    if (part == nullptr || (part == call.input && call.infno == "2401")) continue;
+    if (part == nullptr || (part == call.input && begins_stay(call))) continue;
     for (const JsonNode& member : part->items) {
       for (const JsonNode& row : rows_of(&member)) {
         const std::string number = field_of(&row, "mdtrt_id");
@@ -139,7 +151,31 @@ std::map<std::string, std::string> stay_numbers(const NationalCall& call) {
       }
     }
   }
+  // The trial of a sale may have none.
+  if (out.empty() && begins_stay(call) && call.infno == "2303")
+    out.try_emplace(normalized(call.msgid), call.msgid);
   return out;
+}
+
+/// The trials of sales that a later trial or sale of the customer replaces, by position.
+std::set<std::size_t> outdated_trials(const std::vector<NationalCall>& calls) {
+  std::set<std::size_t> out;
+  std::set<std::string> customers;
+  for (const NationalCall& call : calls | std::views::reverse) {
+    if (call.series != CallSeries::sale || !begins_stay(call) || call.infcode != "0") continue;
+    const std::string customer = field_of(member_in(call.output, "setlinfo"), "certno");
+    if (!customers.insert(customer).second && call.infno == "2303") out.insert(call.position);
+  }
+  return out;
+}
+
+/// Many patients register and then pay nothing through the platform.
+bool is_unsettled_visit(const StayCalls& stay, bool is_draft) {
+  const auto is_of_bill = [&](const NationalCall& one) {
+    return one.infno == "2304" || one.infno == "2305" || (is_draft && one.infno == "2303");
+  };
+  return stay.series > CallSeries::stay && !stay.refused &&
+         std::ranges::none_of(stay.calls, is_of_bill);
 }
 
 /// Whether the first attempt counted or not, the second one leaves the same state. But each 2304
@@ -152,12 +188,15 @@ bool is_retry(const NationalCall& first, const NationalCall& second) {
 
 void add_to_stay(const NationalCall& call, bool names_others, StayCalls& stay) {
   if (stay.refused) return;
+  if (stay.series == CallSeries::any) stay.series = call.series;
   if (stay.number.size() > kIdentifierBytesMax) {
     stay.number.clear();
     stay.refused = call.refuse("mdtrt_id is too long");
   } else if (names_others) {
     stay.refused =
         call.refuse("it has several mdtrt_id; check that the answer is that of this call");
+  } else if (call.series != CallSeries::any && call.series != stay.series) {
+    stay.refused = call.refuse("its mdtrt_id has calls of more than one of stay, visit and sale");
   } else if (!stay.calls.empty() && is_retry(stay.calls.back(), call)) {
     stay.calls.back() = call;
   } else {
@@ -219,7 +258,7 @@ Result<JsonNode> parse_national_calls(std::string_view text) {
   return parse_json(list);
 }
 
-Result<std::vector<StayCalls>> calls_by_stay(const JsonNode& file,
+Result<std::vector<StayCalls>> calls_by_stay(const JsonNode& file, bool is_draft,
                                              std::vector<std::string>& notes) {
   TRY(std::vector<NationalCall> logged, paired_calls(file));
   TRY(std::vector<NationalCall> calls, distinct_calls(std::move(logged)));
@@ -227,11 +266,12 @@ Result<std::vector<StayCalls>> calls_by_stay(const JsonNode& file,
   std::vector<StayCalls> out;
   std::map<std::string, std::size_t> index;
   std::map<std::string, std::size_t> unread;
+  const std::set<std::size_t> outdated = outdated_trials(calls);
   for (const NationalCall& call : calls) {
-    if (call.infno == "2601") continue;
+    if (call.infno == "2601" || outdated.contains(call.position)) continue;
     const bool is_known = is_changing(call) || std::ranges::count(kInformingCalls, call.infno) > 0;
     const bool is_open =
-        call.infcode.empty() && !call.is_revoked && is_changing(call) && call.infno != "2401";
+        call.infcode.empty() && !call.is_revoked && is_changing(call) && !begins_stay(call);
     if (!is_known || (call.infcode != "0" && !is_open)) {
       ++unread[shown_id(call.name) + (is_known ? " without success" : "")];
       continue;
@@ -246,6 +286,10 @@ Result<std::vector<StayCalls>> calls_by_stay(const JsonNode& file,
       add_to_stay(call, numbers.size() > 1, out[found->second]);
     }
   }
+  const std::size_t unsettled =
+      std::erase_if(out, [&](const StayCalls& one) { return is_unsettled_visit(one, is_draft); });
+  if (unsettled > 0)
+    notes.push_back("visits and sales without a settlement: " + std::to_string(unsettled));
   for (const auto& [what, count] : unread) {
     if (notes.size() >= 2 * kCallNotesMax) break;
     notes.push_back("calls " + what + " are not read: " + std::to_string(count));

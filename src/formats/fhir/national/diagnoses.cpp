@@ -49,9 +49,10 @@ void StayDiagnoses::take(const NationalCall& call, std::vector<std::string>& not
     added.push_back(
         {code, number, code_of(&row, "maindiag_flag") != "1", rank ? *rank : UINT64_MAX});
   }
-  std::vector<Row>& rows = rows_[call.infno == "2402"   ? Stage::discharge
-                                 : call.infno == "4101" ? Stage::list
-                                                        : Stage::admission];
+  std::vector<Row>& rows = rows_[call.infno == "2402"               ? Stage::discharge
+                                 : call.series == CallSeries::stay  ? Stage::admission
+                                 : call.series == CallSeries::visit ? Stage::visit
+                                                                    : Stage::list];
   std::erase_if(rows, [&](const Row& one) { return numbers.contains(one.number); });
   rows.insert(rows.end(), added.begin(), added.end());
   std::ranges::stable_sort(rows, {},

@@ -33,7 +33,7 @@ class StayDiagnoses {
 
  private:
   /// In the order of the bill.
-  enum class Stage : std::uint8_t { discharge, admission, list };
+  enum class Stage : std::uint8_t { discharge, admission, visit, list };
 
   struct Row {
     std::string code;

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
@@ -26,7 +27,13 @@ std::uint64_t sum_of_lines(const std::vector<FeeLine>& lines) {
   return out;
 }
 
-/// If the log lacks a 2305, two valid invoices have the same costs, and both would be paid.
+/// A visit's settlement bills one batch of lines. All lines of a stay or a sale have the same one.
+std::string batch_of(const NationalCall& call, const JsonNode* row) {
+  return call.series == CallSeries::visit ? normalized(field_of(row, "chrg_bchno")) : "";
+}
+
+/// If the log lacks a 2305, two valid invoices have the same costs, and both would be paid. Those
+/// of a visit add up, and may repeat an item, so the hospital's node asks a clerk about them.
 Result<void> check_separate(const std::vector<NationalInvoice>& invoices) {
   const auto charge_of = [](const FeeLine& line) {
     return field_of(line.request, "fee_ocur_time") + '\n' + field_of(line.request, "med_list_codg");
@@ -44,7 +51,7 @@ Result<void> check_separate(const std::vector<NationalInvoice>& invoices) {
       return line.call->refuse("two billed lines have the same feedetl_sn" + kSendAllCalls);
     }
     const auto is_repeated = [&](const FeeLine& line) { return charges.contains(charge_of(line)); };
-    if (before != nullptr &&
+    if (before != nullptr && one.call->series == CallSeries::stay &&
         (!before->is_interim ||
          2 * std::ranges::count_if(before->lines, is_repeated) > std::ssize(before->lines))) {
       return one.call->refuse(
@@ -80,6 +87,8 @@ std::optional<InvoiceName> listed_invoice(const NationalCall& call) {
 
 class CallReplay {
  public:
+  explicit CallReplay(CallSeries series) { out_.series = std::max(series, CallSeries::stay); }
+
   /// `draft`: the 2303 that counts as a settlement; may be null.
   Result<void> apply(const NationalCall& call, const NationalCall* draft) {
     const std::string& kind = call.infno;
@@ -90,13 +99,13 @@ class CallReplay {
     }
     TRY(add_to_history(call));
     // A settlement may have been reported before it was revoked.
-    if (kind == "2304" || (&call == draft && !open_.empty())) return settle(call);
+    if (kind == "2304" || &call == draft) return settle(call);
     if (call.is_revoked) {
       if (const auto named = listed_invoice(call)) out_.void_numbers.push_back(named->number);
       return ok();
     }
     if (kind == "2301") return add_lines(call);
-    if (kind == "2302") return remove_lines(call);
+    if (kind == "2302") return is_stay() ? remove_lines(call) : remove_batch(call);
     if (kind == "2305") return cancel(call);
     if (kind == "5204") return add_queried_lines(call);
     if (kind == "2401" || kind == "2402" || kind == "2403" || kind == "4101") {
@@ -109,6 +118,7 @@ class CallReplay {
         !field_of(member_in(call.input, "adminfo"), "begntime").empty()) {
       out_.admission = &call;
     }
+    if (kind == "2403" && !is_stay()) out_.consultation = member_in(call.input, "mdtrtinfo");
     if (kind == "2404") withdrawal_ = &call;
     if (kind == "2405") {
       out_.discharge = nullptr;
@@ -119,6 +129,10 @@ class CallReplay {
 
   Result<NationalStay> finish(const NationalCall& last) {
     if (out_.admission == nullptr || out_.invoices.empty()) {
+      if (!is_stay()) {
+        return last.refuse("the visit or sale lacks its first call (2201, 2102) or its settlement" +
+                           kSendAllCalls);
+      }
       return last.refuse(std::string("the stay has no ") +
                          (out_.admission != nullptr ? "2304 (settlement)"
                           : out_.invoices.empty()   ? "2401 (admission) and no 2304 (settlement)"
@@ -132,12 +146,17 @@ class CallReplay {
     TRY(check_separate(out_.invoices));
     for (const NationalInvoice& one : out_.invoices) {
       if (one.is_cancelled) continue;
+      if (const NationalCall* removal = withdrawal_ != nullptr ? withdrawal_ : one.removal;
+          removal != nullptr && !is_stay()) {
+        return removal->refuse("it removes what is settled, but a 2208 is missing" + kSendAllCalls);
+      }
       if (withdrawal_ != nullptr) {
         return withdrawal_->refuse("it cancels the admission, but a 2305 is missing" +
                                    kSendAllCalls);
       }
       std::erase(out_.void_numbers, one.number);
-      out_.unbilled_lines = open_.size();
+      out_.unbilled_lines = 0;
+      for (const auto& [batch, lines] : open_) out_.unbilled_lines += lines.size();
     }
     std::ranges::sort(out_.history);
     out_.uploaded = std::move(uploaded_);
@@ -147,6 +166,8 @@ class CallReplay {
  private:
   /// By the order of their upload.
   using Lines = std::map<std::size_t, FeeLine>;
+
+  bool is_stay() const { return out_.series == CallSeries::stay; }
 
   Result<void> add_to_history(const NationalCall& call) {
     if (call.infno < "2304") return ok();  // lines count only with their settlement
@@ -171,17 +192,21 @@ class CallReplay {
     for (NationalInvoice& one : out_.invoices) {
       if (!id.empty() && same_normalized(one.setl_id, id)) return &one;
     }
-    return call.refuse("setl_id of the request names no earlier 2304" + kSendAllCalls);
+    return call.refuse(std::string("setl_id of the request names no earlier ") +
+                       (is_stay() ? "2304" : "2207 or 2102") + kSendAllCalls);
   }
 
   Result<void> add_lines(const NationalCall& call) {
+    const bool is_sale = call.series == CallSeries::sale;
     std::map<std::string, const JsonNode*> results;
-    for (const JsonNode& row : rows_of(member_in(call.output, "result"))) {
+    for (const JsonNode& row :
+         rows_of(member_in(call.output, is_sale ? "detlcutinfo" : "result"))) {
       if (results.emplace(line_number(row), &row).second) continue;
       return call.refuse("two results have the same feedetl_sn");
     }
     const std::size_t first = uploaded_.size();
-    for (const JsonNode& row : rows_of(member_in(call.input, "feedetail"))) {
+    for (const JsonNode& row :
+         rows_of(member_in(call.input, is_sale ? "drugdetail" : "feedetail"))) {
       const std::string number = line_number(row);
       const FeeLine line{&call, uploaded_.size() - first + 1, &row, results[number], &row};
       if (number.empty() || !by_number_.emplace(number, uploaded_.size()).second) {
@@ -191,7 +216,7 @@ class CallReplay {
     }
     for (std::size_t i = first; i < uploaded_.size(); ++i) {
       TRY(find_charge(uploaded_[i], {}));
-      open_.emplace(i, uploaded_[i]);
+      open_[batch_of(call, uploaded_[i].request)].emplace(i, uploaded_[i]);
     }
     return ok();
   }
@@ -216,15 +241,38 @@ class CallReplay {
     return ok();
   }
 
+  void forget_lines(Lines& lines) {
+    for (const auto& [i, line] : lines) by_number_.erase(line_number(*line.request));
+    lines.clear();
+  }
+
+  /// A system may log it before the 2208 that frees the batch, so finish() looks for that.
+  Result<void> remove_batch(const NationalCall& call) {
+    const std::string batch = batch_of(call, member_in(call.input, "data"));
+    if (batch.empty()) return call.refuse("input.data.chrg_bchno is missing");
+    if (batch == "0000") {
+      for (auto& [name, lines] : std::exchange(open_, {})) forget_lines(lines);
+    } else if (!open_[batch].empty()) {
+      forget_lines(open_[batch]);
+    } else {
+      for (NationalInvoice& one : out_.invoices) {
+        if (one.batch != batch || one.is_cancelled) continue;
+        one.removal = &call;
+        forget_lines(billed_[one.setl_id]);
+      }
+    }
+    return ok();
+  }
+
   Result<void> remove_lines(const NationalCall& call) {
+    Lines& open = open_[""];
     for (const JsonNode& row : rows_of(member_in(call.input, "data"))) {
       if (line_number(row) == "0000") {
-        for (const auto& [i, line] : open_) by_number_.erase(line_number(*line.request));
-        open_.clear();
+        forget_lines(open);
         continue;
       }
       const auto found = by_number_.find(line_number(row));
-      if (found == by_number_.end() || open_.erase(found->second) == 0) {
+      if (found == by_number_.end() || open.erase(found->second) == 0) {
         return call.refuse("feedetl_sn names no open line" + kSendAllCalls);
       }
       by_number_.erase(found);
@@ -233,13 +281,21 @@ class CallReplay {
   }
 
   Result<void> settle(const NationalCall& call) {
-    const JsonNode* request = member_in(call.input, "data");
+    const bool is_sale = call.series == CallSeries::sale;
+    const JsonNode* request = member_in(call.input, is_sale ? "druginfo" : "data");
+    if (is_sale) out_.admission = &call;
+    if (is_sale && !call.is_revoked) TRY(add_lines(call));
     NationalInvoice invoice;
+    invoice.batch = batch_of(call, request);
+    if (call.series == CallSeries::visit && invoice.batch.empty())
+      return call.refuse("input.data.chrg_bchno is missing");
+    Lines& open = open_[invoice.batch];
+    if (call.infno == "2303" && open.empty()) return ok();
     invoice.call = &call;
     invoice.settlement = member_in(call.output, "setlinfo");
     invoice.setl_id = setl_id_of(call);
     if (call.infno == "2304" && (invoice.setl_id.empty() || named_invoice(call))) {
-      return call.refuse("output.setlinfo.setl_id is missing, or an earlier 2304 has it");
+      return call.refuse("output.setlinfo.setl_id is missing, or an earlier settlement has it");
     }
     invoice.number = field_of(request, "invono");
     if (invoice.number.empty())
@@ -248,11 +304,11 @@ class CallReplay {
     if (!flag.empty() && flag != "0" && flag != "1") {
       return call.refuse("mid_setl_flag must be 0 or 1");
     }
-    invoice.is_interim = flag == "1";
+    invoice.is_interim = flag == "1" && is_stay();
     invoice.is_cancelled = call.is_revoked;
     if (!call.is_revoked) {
-      for (const auto& [i, line] : open_) invoice.lines.push_back(line);
-      billed_[invoice.setl_id].swap(open_);
+      for (const auto& [i, line] : open) invoice.lines.push_back(line);
+      billed_[invoice.setl_id].swap(open);
     }
     out_.invoices.push_back(std::move(invoice));
     return ok();
@@ -262,7 +318,8 @@ class CallReplay {
     TRY(NationalInvoice* const invoice, named_invoice(call));
     invoice->is_cancelled = true;
     invoice->lines = std::vector<FeeLine>();
-    open_.merge(billed_[invoice->setl_id]);
+    if (call.series == CallSeries::sale) forget_lines(billed_[invoice->setl_id]);
+    open_[invoice->batch].merge(billed_[invoice->setl_id]);
     return ok();
   }
 
@@ -324,8 +381,8 @@ class CallReplay {
 
   NationalStay out_;
   std::vector<FeeLine> uploaded_;
-  std::map<std::string, std::size_t> by_number_;  ///< into uploaded_; without removed lines
-  Lines open_;
+  std::map<std::string, std::size_t> by_number_;         ///< into uploaded_; without removed lines
+  std::map<std::string, Lines> open_;                    ///< by batch
   std::map<std::string, Lines> billed_;                  ///< by setl_id
   std::map<std::string, std::vector<FeeLine>> queried_;  ///< of 5204, by setl_id
   const NationalCall* withdrawal_ = nullptr;
@@ -341,7 +398,7 @@ Result<NationalStay> replay_calls(const StayCalls& stay, bool is_draft) {
     if (call.infno == "2303" && is_draft) draft = &call;
     if (call.infno == "2304" || call.infno == "2305") draft = nullptr;
   }
-  CallReplay replay;
+  CallReplay replay(stay.series);
   for (const NationalCall& call : stay.calls) TRY(replay.apply(call, draft));
   return replay.finish(stay.calls.back());
 }

@@ -1,4 +1,4 @@
-/// Replays the calls of one stay, as the platform has executed them. Internal to fhir/.
+/// Replays the calls of one stay, visit or sale, as the platform has executed them. Internal to fhir/.
 #pragma once
 
 #include <string>
@@ -25,12 +25,16 @@ struct NationalInvoice {
   std::string code;
   std::string number;
   std::vector<FeeLine> lines;
+  std::string batch;                      ///< of a visit: chrg_bchno
+  const NationalCall* removal = nullptr;  ///< a 2205 for its batch
   bool is_interim = false;
   bool is_cancelled = false;
 };
 
 struct NationalStay {
-  const NationalCall* admission = nullptr;  ///< the 2401, or a 2403 with another time
+  CallSeries series = CallSeries::stay;
+  const JsonNode* consultation = nullptr;   ///< of a visit: the `mdtrtinfo` of its last 2203
+  const NationalCall* admission = nullptr;  ///< the 2401, or a 2403 with another time; 2201; 2102
   const NationalCall* discharge = nullptr;
   StayDiagnoses diagnoses;
   std::vector<FeeLine> uploaded;          ///< by all calls 2301

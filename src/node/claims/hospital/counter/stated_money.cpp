@@ -4,6 +4,7 @@
 
 #include "contracts/adjudication/payout.h"
 #include "crypto/hash.h"
+#include "formats/fhir/national/call_kinds.h"
 #include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/counter/leave.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
@@ -13,8 +14,8 @@ namespace baolian::node {
 namespace {
 
 std::uint32_t cancellations_in(const fhir::Discharge& discharge) {
-  const auto is_cancellation = [](const std::string& call) { return call.starts_with("2305"); };
-  return static_cast<std::uint32_t>(std::ranges::count_if(discharge.calls, is_cancellation));
+  return static_cast<std::uint32_t>(
+      std::ranges::count_if(discharge.calls, fhir::cancels_settlement));
 }
 
 bool states_money(const MoneyMessage& message) {

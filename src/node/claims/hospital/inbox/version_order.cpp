@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "formats/fhir/national/call_kinds.h"
+
 namespace baolian::node {
 namespace {
 
@@ -144,13 +146,14 @@ bool follows_version(const BillStatement& x, const BillStatement& y, const State
 /// settlements can give an invoice another number, so calls need a further 2305.
 bool follows_cancellation(const BillStatement& x, const BillStatement& y, const BillStatement& end,
                           const StatedTogether& all) {
-  const auto is_2305 = [](const std::string& call) { return call.starts_with("2305"); };
+  const auto cancellations = [](const BillStatement& one) {
+    return std::ranges::count_if(one.calls, fhir::cancels_settlement);
+  };
   const auto is_of_end = [&](const StatedInvoice& one) { return end.cancels(one.number); };
   const auto is_void = [&](const StatedInvoice& one) { return all.cancelled.contains(one.number); };
   return has_new_invoices(x, end) && !end.is_accepted &&
          std::ranges::any_of(y.invoices, is_of_end) && std::ranges::none_of(x.invoices, is_void) &&
-         (x.calls.empty() ||
-          std::ranges::count_if(x.calls, is_2305) > std::ranges::count_if(y.calls, is_2305));
+         (x.calls.empty() || cancellations(x) > cancellations(y));
 }
 
 /// By version, all that it follows, directly or not.
