@@ -57,8 +57,12 @@ Hash items_hash(const contracts::ClaimPayload& bill) {
   return hash_of_text(text);
 }
 
-bool is_inpatient(contracts::ReportKind kind) {
-  return kind == contracts::ReportKind::inpatient_discharge;
+bool is_inpatient(contracts::BillKind kind) {
+  return kind == contracts::BillKind::inpatient_discharge;
+}
+
+bool is_ordinary_visit(const BillOutline& bill) {
+  return bill.kind == contracts::BillKind::outpatient;
 }
 
 bool is_one_day(const BillOutline& bill) { return bill.first_day == bill.last_day; }
@@ -111,7 +115,7 @@ BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId&
   const bool ends_with_date = has_dates || bill.discharged == midnight(bill.discharged_day);
   BillOutline out;
   out.reporter = reporter;
-  out.kind = bill.details.kind;
+  out.kind = bill.kind();
   out.first_day = bill.admitted_day;
   out.last_day = std::max(bill.admitted_day, bill.discharged_day);
   out.from = begins_with_date ? midnight(out.first_day) : bill.admitted;
@@ -127,7 +131,9 @@ BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId&
 std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b) {
   std::vector<CopySign> out;
   const bool are_inpatient = is_inpatient(a.kind) && is_inpatient(b.kind);
-  if (are_inpatient ? inpatient_stays_overlap(a, b) : is_same_period(a, b)) {
+  // A patient can be with two departments at once, pay for both together, and pay each the same.
+  const bool has_visit = is_ordinary_visit(a) || is_ordinary_visit(b);
+  if (!has_visit && (are_inpatient ? inpatient_stays_overlap(a, b) : is_same_period(a, b))) {
     out.push_back(CopySign::overlap);
   }
   if (std::ranges::find_first_of(a.invoice_numbers, b.invoice_numbers) != a.invoice_numbers.end()) {
@@ -136,8 +142,10 @@ std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b) 
   // Equal items alone are no sign: the cycles of a therapy cost the same. Nor is the stay number
   // alone: many hospitals keep it for the patient's next stay.
   if (a.items != b.items) return out;
-  if (share_time(a, b)) out.push_back(CopySign::items_and_time);
-  if (a.reporter == b.reporter && a.stay_number == b.stay_number) {
+  if (has_visit ? a.has_times && a.from == b.from : share_time(a, b))
+    out.push_back(CopySign::items_and_time);
+  if (a.reporter == b.reporter && a.stay_number == b.stay_number &&
+      (!has_visit || common_days(a, b) > 0)) {
     out.push_back(CopySign::items_and_number);
   }
   return out;

@@ -13,7 +13,7 @@ namespace baolian::claims {
 /// What is compared of a bill. An insurer keeps it, so that it need not open the bill again.
 struct BillOutline {
   InstitutionId reporter;
-  contracts::ReportKind kind{contracts::ReportKind::inpatient_discharge};
+  contracts::BillKind kind{contracts::BillKind::inpatient_discharge};
   std::uint32_t first_day = 0;
   std::uint32_t last_day = 0;
   TimeMs from;

@@ -162,7 +162,8 @@ void print_stay_payers(const json& answer) {
     return of.contains(name) ? money(number_at(of, name), text_at(answer, "currency")) : "-";
   };
   const json& bill = answer["bill"];
-  print_filled(bill, "stay {number}, {admitted} to {discharged}\n");
+  fmt::print("{} ", bill.value("kind", "") == "outpatient" ? "visit" : "stay");
+  print_filled(bill, "{number}, {admitted} to {discharged}\n");
   if (!exact_text_at(bill, "patient_name").empty()) print_filled(bill, "name: {patient_name}\n");
   input::Table table({{"payer"}, {"state"}, {"amount"}});
   table.add_row({"basic insurance", "", amount(bill, "basic_pool_fen")});

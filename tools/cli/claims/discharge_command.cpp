@@ -274,6 +274,10 @@ void print_rejection(const json& discharge) {
 
 void print_discharges(const json& answer) {
   for (const auto& discharge : answer["discharges"]) {
+    if (discharge.value("outcome", "") == "not_covered") {
+      print_filled(discharge, "{encounter}  not_covered\n  note: {message}\n");
+      continue;
+    }
     const bool is_reversed = discharge.value("reversed", false);
     fmt::print("{}  {}  reported in {} ms\n", text_at(discharge, "encounter"),
                is_reversed ? "reversed" : text_at(discharge, "outcome"),
@@ -345,7 +349,7 @@ void add_discharge_command(CLI::App& app, Context& context) {
   command->footer(
       "Each finished inpatient stay, special outpatient visit, therapy course, interim bill or\n"
       "pharmacy sale becomes one report. Where a policy and an effective consent exist, a claim\n"
-      "is filed by itself.\n\n"
+      "is filed by itself. An ordinary visit is reported only if such a policy covers visits.\n\n"
       "To correct a bill, send the stay again: its claims remain and insurers decide again. A\n"
       "stay whose Claims are all cancelled is reversed. The file must show what it replaces: by\n"
       "the old invoice, a later meta.lastUpdated, or --bill-version.\n\n"

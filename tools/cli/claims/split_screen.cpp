@@ -215,10 +215,10 @@ class SplitScreen {
   std::string heading() const {
     std::string number = text_at(split_, "number");
     if (exact_text_at(split_, "number").empty()) number = say({"不详", "(number not known)"});
-    if (!split_.contains("stay")) {
-      return say({"就诊号 {}：预结算，仅供参考", "stay {}: preview, which binds nobody"}, {number});
-    }
-    std::string out = say({"就诊号 {}", "stay {}"}, {number});
+    std::string out = split_.value("visit", false) ? say({"门诊号 {}", "visit {}"}, {number})
+                                                   : say({"就诊号 {}", "stay {}"}, {number});
+    if (!split_.contains("stay"))
+      return out + say({"：预结算，仅供参考", ": preview, which binds nobody"});
     if (number_at(split_, "bill_version") > 1) {
       out += say({"，第 {} 版账单", ", version {} of the bill"}, {text_at(split_, "bill_version")});
     }

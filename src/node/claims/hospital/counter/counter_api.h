@@ -34,7 +34,8 @@ struct ReportedSplit {
 
 RECORD(NamedPreview,
     (Inline<Preview>, preview, ""),
-    (std::string, patient_name, "as on the bill; may be empty"));
+    (std::string, patient_name, "as on the bill; may be empty"),
+    (bool, visit, "the bill is of an ordinary visit"));
 
 RECORD(StayClaim,
     (ClaimId, claim, "its id"),
@@ -94,7 +95,7 @@ struct BillSummary {
   std::string person = {};
   std::string admitted = {};
   std::string discharged = {};
-  contracts::ReportKind kind = {};
+  contracts::BillKind kind = {};
   bool interim = false;
   bool reversed = false;
   std::uint64_t total_fen = 0;

@@ -326,6 +326,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   if (!account.is_unconfirmed && !out.share_is_unknown) add_correction(money, out);
   if (bill.is_of_other_person) add_owners_of_money(account, out);
   TRY(out, with_home_split(services, std::move(out)));
+  if (services.store.has(kOrdinaryVisits, stay)) out.visit = true;
   add_previewed(services, out);
   TRY(add_other_bills(*this, stay, out));
   return out;

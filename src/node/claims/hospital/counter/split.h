@@ -147,6 +147,7 @@ struct Split {
   std::optional<bool> equal_ranks{};
   std::optional<bool> two_persons{};
   std::optional<std::int64_t> wrong_person_paid_fen{};
+  std::optional<bool> visit{};
 
   bool is_exported() const { return region && region->state != RegionState::not_sent; }
 
@@ -196,6 +197,7 @@ struct Split {
       OMITTED_FIELD(file_refused, "true if a file that may be newer is not reported; not complete"),
       OMITTED_FIELD(may_be_older, "true until a clerk has checked that this bill is the newest"),
       OMITTED_FIELD(equal_ranks, "true if policy ids order two payers, which can change the share"),
+      OMITTED_FIELD(visit, "true for an ordinary visit, whose `kind` is special_outpatient"),
   };
 };
 

@@ -328,7 +328,7 @@ v1::BillSummary bill_summary(const contracts::ClaimPayload& bill) {
           .person = vault::normalize_person_id(bill.person.value),
           .admitted = contracts::civil_date_text(bill.admitted_day),
           .discharged = contracts::civil_date_text(bill.discharged_day),
-          .kind = bill.details.kind,
+          .kind = bill.kind(),
           .interim = bill.details.is_interim,
           .reversed = bill.invoices.empty(),
           .total_fen = sum(&Invoice::total),

@@ -238,6 +238,24 @@ void take_served(const Services& services, const RankedConsents& consents, Unfil
   });
 }
 
+/// A policy without cover for visits pays 0. So it is worth no adjuster's access to the bill, and
+/// nobody waits for its consent or premium.
+void leave_out_for_visit(const VisitCovers& visits, const RankedConsents& consents,
+                         UnfiledPolicies& unfiled) {
+  const Services& services = visits.services;
+  std::erase_if(unfiled.policies, [&](const UnfiledPolicy& policy) {
+    const auto best = std::ranges::find_if(
+        consents, [&](const auto& one) { return may_file_under(services, one.second, policy); });
+    const bool is_automatic = best != consents.end() && policy.state.insurer() != services.self &&
+                              best->second.terms.automatic != contracts::AutomaticReading::refused;
+    return !is_automatic && visits.of_policy(policy.state) == false;
+  });
+  std::erase_if(unfiled.pending, [&](const PolicyId& id) {
+    const auto policy = contracts::find_policy(services.state(), id);
+    return policy && visits.of_policy(*policy) == false;
+  });
+}
+
 Person person_of_stay(const Services& services, const UnfiledEncounter& stay) {
   return services.pseudonyms.known(stay.person,
                                    PersonScope::of_stay(stay.admitted_day, stay.discharged_day));
@@ -298,11 +316,13 @@ std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEn
 }
 
 ClaimFiler::ClaimFiler(const Services& services, UnfiledEncounters& stays,
-                       const ClaimantIndex& claimants, NotificationOutbox& notices)
+                       const ClaimantIndex& claimants, NotificationOutbox& notices,
+                       VisitCovers visits)
     : services_(services),
       stays_(stays),
       claimants_(claimants),
       notices_(notices),
+      visits_(std::move(visits)),
       filings_(services.reconciler,
                {.name = "filings",
                 .concurrency = kEventLoop,
@@ -340,6 +360,11 @@ ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay) const {
   return find_for(person_of_stay(services_, stay), stay);
 }
 
+VisitCover ClaimFiler::cover_of_visit(const UnfiledEncounter& visit) const {
+  return visits_.of_visit(
+      visit, insurers_without_key_.empty() && person_of_stay(services_, visit).is_complete);
+}
+
 ClaimFiler::Fileable ClaimFiler::find_for(const Person& person,
                                           const UnfiledEncounter& stay) const {
   Fileable out;
@@ -352,10 +377,14 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person,
     if (contracts::is_erased(services_.state(), one.record)) return out;
   }
   out.lacks_secrets = !person.is_complete;
+  const bool is_visit = services_.store.has(kOrdinaryVisits, stay.encounter);
   for (const SubjectId& subject : person.lasting()) {
     const InstitutionId& audience = subject.audience;
     if (audience.is_zero()) continue;
     UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, /*with_filed=*/false);
+    if (unfiled.policies.empty() && unfiled.pending.empty()) continue;
+    const RankedConsents consents = consents_for(services_, stay, subject, unfiled.withdrawals);
+    if (is_visit) leave_out_for_visit(visits_, consents, unfiled);
     out.awaits_premium |= !unfiled.pending.empty();
     if (unfiled.policies.empty()) continue;
     const contracts::Standing standing = contracts::standing_of(services_.state(), audience);
@@ -365,7 +394,6 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person,
       out.gone.push_back(audience);
       continue;
     }
-    const RankedConsents consents = consents_for(services_, stay, subject, unfiled.withdrawals);
     if (audience == services_.self) take_served(services_, consents, unfiled, out.own_policies);
     out.policies += unfiled.policies.size();
     const bool has_all = choose_filings(services_, consents, unfiled.policies, out.filings);

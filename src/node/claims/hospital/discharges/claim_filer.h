@@ -14,6 +14,7 @@
 #include "ledger/transaction.h"
 #include "node/claims/common/bill_consent.h"
 #include "node/claims/hospital/discharges/unfiled_encounters.h"
+#include "node/claims/hospital/discharges/visit_cover.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notification_outbox.h"
 #include "node/persons/pseudonyms/person.h"
@@ -54,7 +55,7 @@ class ClaimFiler {
  public:
   /// All arguments outlive this object. Writes missing pseudonym keys into the log.
   ClaimFiler(const Services& services, UnfiledEncounters& stays, const ClaimantIndex& claimants,
-             NotificationOutbox& notices);
+             NotificationOutbox& notices, VisitCovers visits);
 
   /// Names of the insurers whose pseudonym key this node has not received. Claims with them cannot
   /// be filed before it has the key and is restarted. Empty if there are none.
@@ -76,6 +77,7 @@ class ClaimFiler {
     friend bool operator==(const Fileable&, const Fileable&) = default;
   };
   Fileable find(const UnfiledEncounter& stay) const;
+  VisitCover cover_of_visit(const UnfiledEncounter& visit) const;
   Result<contracts::Disclosure> disclose(const UnfiledEncounter& stay) const;
   /// Operations that register those records of the disclosure which the chain does not have yet.
   std::vector<ledger::Operation> registrations(const UnfiledEncounter& stay) const;
@@ -114,6 +116,7 @@ class ClaimFiler {
   UnfiledEncounters& stays_;
   const ClaimantIndex& claimants_;
   NotificationOutbox& notices_;
+  const VisitCovers visits_;
   std::string insurers_without_key_;  // separated by commas
   bool has_new_policies_ = false;     ///< since the round of check_filed() began
   std::optional<UnfiledEncounters::FiledKey> filed_turn_;  ///< nullopt between two rounds

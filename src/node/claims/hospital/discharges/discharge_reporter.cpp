@@ -363,6 +363,8 @@ Result<void> DischargeReporter::open_one(const Locked& locked, fhir::Discharge d
     reject(out.outcome, contracts::Code::encounter_already_reported, ambiguity_message(place));
     return ok();
   }
+  TRY(const bool is_dropped, drop_uncovered(discharge, place, source, out));
+  if (is_dropped) return ok();
   stores_.reported.keep_identifiers(discharge, place.tag);
   const bool can_correct = earlier && earlier->takes_corrections();
   if (source.inbound != nullptr && (!earlier || can_correct)) {
@@ -383,6 +385,13 @@ Result<void> DischargeReporter::open_one(const Locked& locked, fhir::Discharge d
            "all invoices of the stay are cancelled, and no report of it is there to reverse; a "
            "bill of this stay must now show that it is newer");
     return ok();
+  }
+  if (out.awaits_cover) {
+    TRY(source.request.network);
+    return fail(Errc::busy,
+                "this node cannot tell yet whether a policy covers the visit. It keeps the file, "
+                "and goes on once it has the newest blocks, the pseudonyms and the products; the "
+                "same file sent again shows the result");
   }
   TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
   if (!has_passed) return ok();

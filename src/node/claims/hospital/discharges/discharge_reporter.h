@@ -39,6 +39,9 @@ struct StayOutcome {
 StayOutcome outcome_of_stay(std::size_t invoices, std::size_t claims,
                             const ClaimFiler::Fileable& left);
 
+/// The outcome of an ordinary visit that is not reported.
+inline constexpr const char* kNotCovered = api_code_name(ApiCode::not_covered);
+
 /// Result of one discharge.
 struct DischargeOutcome {
   std::string encounter_number;
@@ -148,6 +151,10 @@ class DischargeReporter {
   Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges,
                                             const BillRequest& request);
 
+  /// Whether this bill needs no cover for visits, or has it. Requires: the TagScope of check().
+  Result<VisitCover> visit_cover(const contracts::ClaimPayload& bill,
+                                 const ReportedStays::Place& place) const;
+
   /// Makes a task of a file of which nothing is taken. Returns: Errc::busy.
   Result<void> keep_unreadable(const BillRequest& request, const Result<fhir::DischargeFile>& read);
   /// Takes a waiting draft out of the order of versions. Returns: Errc::busy.
@@ -207,6 +214,8 @@ class DischargeReporter {
   Result<void> tidy_message(const Hash& id);
   Result<bool> take_turn(const fhir::Discharge& discharge, const ReportedStays::Place& place,
                          const Source& source, Open& out) const;
+  Result<bool> drop_uncovered(const fhir::Discharge& discharge, const ReportedStays::Place& place,
+                              const Source& source, Open& out) const;
   Result<bool> take_answer(const Source& source, Open& open) const;
   Result<void> end_turn(Open& open, const Source& source) const;
   Result<DischargeReport> report_file(Source source);

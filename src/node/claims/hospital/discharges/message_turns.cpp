@@ -3,7 +3,9 @@
 #include <chrono>
 #include <utility>
 
+#include "contracts/claims/encounter_id.h"
 #include "node/claims/common/tag_scope.h"
+#include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/discharges/prepared_report.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
@@ -169,6 +171,42 @@ Result<bool> DischargeReporter::take_answer(const Source& source, Open& open) co
   return true;
 }
 
+Result<VisitCover> DischargeReporter::visit_cover(const contracts::ClaimPayload& bill,
+                                                  const ReportedStays::Place& place) const {
+  if (place.earlier || bill.kind() != contracts::BillKind::outpatient || bill.is_handed_in())
+    return VisitCover::reported;
+  const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+  // The patient's policies are on the chain of another region.
+  TRY(const auto task, find_export(services_, stay));
+  return task ? VisitCover::reported : filings_.cover_of_visit(stay_without_records(stay, bill));
+}
+
+/// Returns whether the bill is a visit that is not reported. Its other versions go with it, so that
+/// no outdated one is left.
+Result<bool> DischargeReporter::drop_uncovered(const fhir::Discharge& discharge,
+                                               const ReportedStays::Place& place,
+                                               const Source& source, Open& out) const {
+  if (source.inbound == nullptr) return false;
+  TRY(const VisitCover cover, visit_cover(discharge.payload, place));
+  // The clerk can take the consent while the draft waits.
+  const bool is_draft = source.request.options.route == BillRoute::draft;
+  if (cover == VisitCover::reported || (is_draft && cover == VisitCover::consent_missing))
+    return false;
+  // The state may lack a consent, or the first report of this visit.
+  out.awaits_cover = cover == VisitCover::unknown || source.only_enters || !source.request.network;
+  if (out.awaits_cover) return false;
+  const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+  if (services_.store.has(kStayInboxes, stay)) {
+    Changes changes;
+    put_stay_inbox(services_, stay, {}, changes);
+    services_.store.commit_later(std::move(changes));  // handle() syncs
+    wake();
+  }
+  out.outcome.outcome = kNotCovered;
+  out.outcome.message = not_covered_text(cover);
+  return true;
+}
+
 /// Enters the bill. Returns whether it is the reported or the newest one, and need not wait.
 Result<bool> DischargeReporter::take_turn(const fhir::Discharge& discharge,
                                           const ReportedStays::Place& place, const Source& source,
@@ -223,6 +261,11 @@ Result<void> DischargeReporter::end_turn(Open& open, const Source& source) const
   }
   if (source.inbound == nullptr || outcome.outcome.empty()) return ok();
   MessageStay& own = stay_in_message(source.inbound->message, open.bill);
+  if (outcome.outcome == kNotCovered) {
+    own = {.code = kNotCovered};
+    outcome.warnings.clear();
+    return ok();
+  }
   if (!open.entered) {
     if (!own.stay.is_zero()) {
       Changes left;
@@ -327,7 +370,9 @@ Result<DischargeReport> DischargeReporter::handle(Source source) {
   auto out = report_file(source);
   if (out) out->message = source.id;
   if (!source.inbound->is_stored) return out;
-  if (source.inbound->is_withdrawn) {
+  const auto is_dropped = [](const MessageStay& one) { return one.code == kNotCovered; };
+  if (source.inbound->is_withdrawn ||
+      (!message.stays.empty() && std::ranges::all_of(message.stays, is_dropped))) {
     Changes changes;
     changes.erase(kInboxMessages, source.id);
     changes.erase(kInboxFiles, source.id);

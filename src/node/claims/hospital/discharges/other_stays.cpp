@@ -6,6 +6,7 @@
 #include "contracts/claims/encounter_id.h"
 #include "core/normalized_text.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
+#include "node/claims/hospital/discharges/visit_cover.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/tables.h"
@@ -77,6 +78,11 @@ CopySigns signs_of(const ComparedStay& bill, const ComparedStay& other, bool is_
     return out;
   }
   out.time = has_same_time(a, b) && !is_transfer(a, b) && !is_transfer(b, a);
+  // A patient registers with two departments at once, or has a visit during a stay.
+  if (bill.is_ordinary_visit || other.is_ordinary_visit) {
+    out.time = a.times && b.times && !a.begins_with_date &&
+               a.times->admitted == b.times->admitted && bill.total == other.total;
+  }
   // Equal visits on other days are ordinary, as in dialysis.
   out.number_and_total =
       has_number && bill.total == other.total && (is_inpatient || share_day(a, b));
@@ -124,6 +130,7 @@ Result<std::optional<ComparedStay>> read_compared(const Services& services,
   ComparedStay out;
   out.id = id;
   out.is_reported = true;
+  out.is_ordinary_visit = services.store.has(kOrdinaryVisits, id);
   StayFacts& facts = out.facts = reported.facts_of_report(id, *stay);
   if (!facts.bill || facts.person.empty()) return std::optional<ComparedStay>();
   const Hash version = *facts.bill;
@@ -199,6 +206,7 @@ ComparedStay compared_stay(const Services& services, const fhir::Discharge& disc
   out.number = bill.encounter_number;
   out.normalized_number = normalized(out.number);
   out.is_numbered_by_id = discharge.is_numbered_by_id;
+  out.is_ordinary_visit = bill.kind() == contracts::BillKind::outpatient;
   out.facts = outline_of(services, bill, discharge.numbered_by_id);
   out.total = amounts_of(bill).total;
   for (const contracts::Invoice& invoice : bill.invoices) {

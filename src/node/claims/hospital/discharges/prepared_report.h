@@ -55,6 +55,7 @@ struct DischargeReporter::Open {
   bool is_settled = true;               ///< nothing must be sent
   bool is_new = false;                  ///< the chain had none of its invoices
   bool is_refused_by_order = false;     ///< or waits for it, so the checks have not seen it
+  bool awaits_cover = false;            ///< a visit whose cover is not known yet
   PendingOutcomes answer;
 };
 

@@ -65,6 +65,7 @@ struct ComparedStay {
   std::set<std::string> replaced;      ///< those that it names as cancelled or replaced
   std::optional<std::uint64_t> total;  ///< nullopt: not known
   bool is_numbered_by_id = false;      ///< of a new bill, as fhir::Discharge says
+  bool is_ordinary_visit = false;
 };
 
 /// Whether both are of one person, and overlap in time.

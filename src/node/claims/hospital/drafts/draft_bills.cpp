@@ -59,6 +59,8 @@ Result<v1::SendDraft::Out> send_draft(const ApiCall& call, const v1::SendDraft::
   file.request.network = call.node.monitor.expect_blocks();
   TRY(const DischargeReport report, call.node.discharges.receive(file.request));
   TRY(check_message_is_taken(call, report));
+  if (std::ranges::contains(report.outcomes, kNotCovered, &DischargeOutcome::outcome))
+    return refuse_not_covered(VisitCover::none);
   const auto draft = find_draft(services, draft_id_of(report.message));
   if (!draft && is_refusal(draft.error(), ApiCode::draft_outdated)) {
     return refuse(ApiCode::draft_outdated,

@@ -141,9 +141,18 @@ bool is_without_cover(const CaseFile& file, const contracts::Decision& decision)
              std::min(file.payload.discharged_day, file.policy.to_day);
 }
 
-/// A stay without a covered day, or an unchanged bill whose grant does not rise.
+/// An ordinary visit under a policy without cover for visits. Its decision moves no money.
+bool is_uncovered_visit(const CaseFile& file) {
+  const auto& standing = file.settlement.standing;
+  return file.payload.kind() == contracts::BillKind::outpatient &&
+         !file.product.for_class(file.settlement.terms.premium_class).covers_visits() &&
+         (!standing || (standing->granted() == 0 && standing->payable == 0));
+}
+
+/// A stay or visit without cover, or an unchanged bill whose grant does not rise.
 bool needs_no_adjuster(const CaseFile& file, const contracts::Decision& decision) {
   if (decision.outcome != Outcome::payable) return false;
+  if (is_uncovered_visit(file)) return true;
   const auto& standing = file.settlement.standing;
   if (standing && !file.settlement.is_corrected) return decision.granted() <= standing->granted();
   return is_without_cover(file, decision);
@@ -509,6 +518,14 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   TRY(contracts::Accumulators accumulators, open_all(out));
   if (const auto& grant = out.file.settlement.grant; grant && grant->is_wrong_person)
     TRY(note_stated_death(services_, id, out.file.payload, /*is_wrong_person=*/true));
+  if (!ruling && is_uncovered_visit(out.file)) {
+    out.decision = contracts::decide(
+        out.file.input(out.kept.file.standings, std::move(accumulators), std::nullopt));
+    TRY(compare_bill(out.file, /*for_program=*/true));  // so that no later bill must open this one
+    keep_from_program(services_, out.file, out.decision);
+    TRY(complete(out));
+    return out;
+  }
   if (!ruling) TRY(await_contents(out.file, services_.clock()));
   out.kept.file.ruling = ruling;
   TRY(ruling ? add_choice(out, accumulators, diagnoses) : add_history(out));

@@ -59,13 +59,18 @@ Result<OtherClaim> read_other_claim(const Services& services, const ClaimOfStay&
   return out;
 }
 
-/// The stays with a claim under a policy of the person, and those with a common day tag.
+/// The stays with a common day tag, and those with a claim under a policy of the person. A person
+/// can have hundreds of visits, so those are left out whose outline shows no sign of a copy.
 Result<std::set<EncounterId>> stays_of_person(const Services& services, const OwnBill& own) {
   TRY(std::set<EncounterId> out, stays_of_same_days(services, own.stay));
   TRY(const auto filed, services.store.keys_of(kClaimsOfPolicies, std::vector(own.policies.begin(),
                                                                               own.policies.end())));
   for (const auto& [policy, id] : filed) {
-    if (const auto claim = contracts::find_claim(services.state(), id))
+    const auto claim = contracts::find_claim(services.state(), id);
+    if (!claim) continue;
+    TRY(const auto compared, services.store.get(kComparedBills, id));
+    if (!compared || compared->bill_version != claim->payload.version ||
+        !claims::signs_of_copy(own.outline, compared->outline).empty())
       out.insert(claim->encounter);
   }
   out.erase(own.claim.claim.encounter);
@@ -145,7 +150,8 @@ std::optional<SimilarBill> similar_bill(const Services& services, const OwnBill&
     out = SimilarBill{one.claim.id, std::move(signs), claims::common_days(own.outline, outline),
                       !one.compared->is_duplicate || has_paid(services, one.claim)};
   }
-  if (has_outline) return out;
+  // Common days say nothing against a visit.
+  if (has_outline || own.outline.kind == contracts::BillKind::outpatient) return out;
   // Without the bill of a stay that this insurer has decided, one common day may be a copy too.
   const auto decided = std::ranges::find(other.claims, true, &OtherClaim::is_decided);
   const bool is_decided = decided != other.claims.end();
@@ -159,7 +165,7 @@ std::optional<SimilarBill> similar_bill(const Services& services, const OwnBill&
 /// Visits for dialysis cost the same each time, and may all have the patient's number. Once two
 /// such bills are paid, an adjuster has accepted that.
 void drop_series(const Services& services, const OwnBill& own, std::vector<SimilarBill>& similar) {
-  if (own.outline.kind == contracts::ReportKind::inpatient_discharge) return;
+  if (own.outline.kind == contracts::BillKind::inpatient_discharge) return;
   const auto is_of_series = [](const SimilarBill& one) {
     return one.signs == std::vector{claims::CopySign::items_and_number};
   };
