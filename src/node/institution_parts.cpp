@@ -338,7 +338,9 @@ Result<void> InstitutionParts::State::open_discharges() {
   serve_death_files(services);
   serve_debt_questions(services);
   stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
-  filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
+  filings = std::make_unique<ClaimFiler>(
+      services, *stays, claimants, *notices,
+      VisitCovers{services, *contents, std::bind_front(&Monitor::has_caught_up, &monitor)});
   TRY(convert_old_deaths(services, /*is_state_current=*/false));
   tasks.add(
       death_task_kind(services, std::bind_front(&PayoutChecker::enqueue_person_of, &payouts)));

@@ -114,6 +114,13 @@ BillFault other_person_note(const EncounterId& stay) {
       "就诊 " + id + " 此前以他人名义上报；结算后该账单将按“身份有误”冲红，本账单作为新的就诊上报"};
 }
 
+BillFault not_covered_note(VisitCover cover) {
+  return {kNotCovered, not_covered_text(cover),
+          cover == VisitCover::none
+              ? "患者当日没有承保普通门急诊的保单，本次门诊不上报"
+              : "患者有承保普通门急诊的保单，但尚未授权；请先签署授权书再结算"};
+}
+
 constexpr contracts::Words kNewStayNeedsForm{
     "新的就诊不会自动发往参保地；如患者在异地参保，请其重新签署授权书后再发送",
     "the new stay goes to no other region. If this person is insured in one, take a new form and "
@@ -400,10 +407,13 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
   if (task && !goes_home)
     out.notes.push_back(
         region_note("not_sent", is_new_person ? kNewStayHasNoPreview : kSettledHere));
+  TRY(const VisitCover cover, call.node.discharges.visit_cover(bill, examined.place));
+  if (is_not_covered(cover) && !task) out.notes.push_back(not_covered_note(cover));
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
   for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));
   keep_preview(services, stay, out);
-  return v1::NamedPreview{std::move(out), draft.patient_name};
+  return v1::NamedPreview{std::move(out), draft.patient_name,
+                          bill.kind() == contracts::BillKind::outpatient};
 }
 
 struct Counter::Settling {
@@ -491,6 +501,14 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
   if (task || in.home.is_given()) {
     out.locked.emplace(homes_.lock(out.stay));
     TRY(is_checked, check_at_home(call, in, discharge, out));
+  }
+  // Before the message is sent, so that its draft waits while the clerk takes the consent.
+  TRY(const VisitCover cover, call.node.discharges.visit_cover(bill, place));
+  if (is_not_covered(cover) && !out.task && !out.new_persons_task) {
+    TRY(call.node.monitor.expect_blocks());
+    TRY(services.access.record_question(call.member, "counter settle",
+                                        vault::normalize_person_id(bill.person.value)));
+    return refuse_not_covered(cover);
   }
   if (out.is_repeated || !out.file.request.found.empty()) return ok();
   CheckedBill checked = previews_.check(as_reported(services, bill, false), out.stay);
@@ -597,6 +615,7 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                                                  Steady::time_point end,
                                                  const std::optional<Hash>& sent) {
   if (outcome.code == kBillHasFaults) return refuse_for_faults(call, outcome);
+  if (outcome.outcome == kNotCovered) return refuse(ApiCode::not_covered, outcome.message);
   if (outcome.outcome == "rejected") {
     const contracts::CodeEntry* known = nullptr;
     for (const auto& one : contracts::codes()) known = one.name == outcome.code ? &one : known;

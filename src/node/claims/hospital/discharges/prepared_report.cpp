@@ -84,6 +84,16 @@ void note_partial_refund(const Services& services, const BillTotals& totals, std
                            "correct the amount collected with 'baolian counter leave --paid'");
 }
 
+/// A reversal keeps the mark. Durable with the next LocalStore::commit().
+void note_visit(const Services& services, const EncounterId& stay,
+                const contracts::ClaimPayload& bill) {
+  const bool is_visit = bill.kind() == contracts::BillKind::outpatient;
+  if (bill.invoices.empty() || is_visit == services.store.has(kOrdinaryVisits, stay)) return;
+  Changes changes;
+  is_visit ? changes.put(kOrdinaryVisits, stay, Mark()) : changes.erase(kOrdinaryVisits, stay);
+  services.store.commit_later(std::move(changes));
+}
+
 /// A patient may wait, so the syncs of the two records overlap.
 Result<void> put_together(const Services& services,
                           const std::array<const vault::SealedRecord*, 2>& records) {
@@ -211,6 +221,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   out.totals.bills.push_back(hashes.bill);
   std::string money_note;
   TRY(state_money(out.stay.encounter, out.totals, discharge, source, money_note));
+  note_visit(services_, out.stay.encounter, payload);
   TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
   TRY(const auto exported, find_export(services_, out.stay.encounter));
   if (!source.repeats) add_own_facts(services_, payload);
