@@ -8,6 +8,7 @@
 #include "node/audit/person_accesses.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/hospital/inbox/inbox_store.h"
+#include "node/claims/hospital/invoices/submissions.h"
 #include "node/erasure/erasable_records.h"
 #include "node/erasure/erasure_status.h"
 #include "node/erasure/record_destroyer.h"
@@ -44,7 +45,9 @@ Result<std::set<RecordId>> ask_for_records(const ApiCall& call, const char* comm
 /// Nothing is removed before the caller commits `removal`.
 Result<std::uint64_t> count_drafts(const Services& services, const std::string& number,
                                    Changes& removal) {
-  return forget_unreported_bills(services, number, TimeMs{UINT64_MAX}, removal);
+  TRY(const std::uint64_t handed_in, invoices::forget_submissions(services, number, removal));
+  TRY(const auto drafts, forget_unreported_bills(services, number, TimeMs{UINT64_MAX}, removal));
+  return drafts + handed_in;
 }
 
 /// An empty list for a mistyped number would look as if nothing were stored.

@@ -39,7 +39,8 @@ bool is_what_was_asked(const ledger::Operation& operation, const json& asked,
     const contracts::ConsentTerms& terms = give->terms;
     const bool is_as_offered =
         !asked.contains("to_ms") ||
-        (asked["to_ms"] == terms.to.value && asked.value("consent", "") == terms.id.hex());
+        (asked["to_ms"] == terms.to.value && asked.value("consent", "") == terms.id.hex() &&
+         asked.value("encounter", "") == (terms.encounter ? terms.encounter->hex() : ""));
     return is_as_offered && terms.grantee.hex() == asked.value("grantee", "") &&
            same_names(terms.purposes, asked["purposes"]) &&
            same_names(terms.classes, asked["classes"]) &&

@@ -13,6 +13,7 @@
 #include "node/claims/common/public_contents.h"
 #include "node/claims/common/tag_scope.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
+#include "node/claims/hospital/invoices/submissions.h"
 #include "node/persons/attestation/allowed_writes.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
@@ -53,6 +54,7 @@ Result<std::optional<EncounterId>> read_encounter(const Services& services,
   const std::string& number = *in.encounter;
   if (number.empty()) return api::bad_body("'encounter' is the number of a stay");
   TRY(fhir::check_visible(number, "'encounter'"));
+  if (const auto handed_in = invoices::stay_at_office(services, number)) return handed_in;
   if (!services.pseudonyms.can_tag()) {
     return fail(Errc::not_authorized,
                 "a consent for one stay is taken down by the hospital of the stay");

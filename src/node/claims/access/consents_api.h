@@ -52,7 +52,7 @@ struct GiveConsent {
       (std::optional<std::string>, to,
        "last day; default: in a year; for an insurer two years after the cover"),
       (std::optional<std::string>, encounter,
-       "limits it to this hospital's stay with this number"),
+       "limits it to this hospital's stay with this number, or to a handed-in one with this id"),
       (std::optional<bool>, per_claim, "is refused; use `encounter`"),
       (std::optional<bool>, automatic, "service accounts may read too; default: true"),
       (bool, attest,

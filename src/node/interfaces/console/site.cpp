@@ -14,11 +14,12 @@
 namespace baolian::node {
 namespace {
 
-/// libsodium does not start without 'wasm-unsafe-eval'.
+/// libsodium does not start without 'wasm-unsafe-eval'. Blobs are the scans of invoices, which a
+/// page gives the type of a picture or PDF.
 constexpr const char* kPagePolicy =
     "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; "
-    "style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; "
-    "frame-ancestors 'none'";
+    "style-src 'self'; img-src 'self' blob:; frame-src blob:; object-src blob:; "
+    "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 /// The verify page is also opened from a disk, so it has its own policy, with the hashes of its
 /// inline code. Only a header can forbid frames.
 constexpr const char* kVerifyPolicy =

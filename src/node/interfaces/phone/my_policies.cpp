@@ -7,6 +7,7 @@
 #include "contracts/policies/policies.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
+#include "node/claims/hospital/invoices/submissions.h"
 #include "node/interfaces/phone/my_policies_api.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/persons/consents/consent_request.h"
@@ -40,25 +41,29 @@ bool needs_consent_per_stay(const Services& services, const contracts::PolicySta
   return product && product->authorization == contracts::ClaimAuthorization::per_claim;
 }
 
-bool has_standing_consent(const Services& services, const OwnCover& cover, const PolicyId& id) {
+/// `stay`: none for a consent that serves all stays.
+bool has_standing_consent(const Services& services, const OwnCover& cover, const PolicyId& id,
+                          const std::optional<EncounterId>& stay = {}) {
   // An idle chain makes no blocks.
   const TimeMs now =
       std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
   return std::ranges::any_of(cover.consents, [&](const contracts::ConsentState& one) {
-    return !one.terms.encounter && covers_bills(one, InstitutionId{}, now) &&
+    return one.terms.encounter == stay && covers_bills(one, InstitutionId{}, now) &&
            contracts::serves_policy(services.state(), one, id, cover.policies.at(id));
   });
 }
 
 Result<void> check_consent_is_missing(const Services& services, const OwnCover& cover,
-                                      const PolicyId& id) {
+                                      const PolicyId& id, const std::optional<EncounterId>& stay) {
   const contracts::PolicyState& policy = cover.policies.at(id);
-  if (needs_consent_per_stay(services, policy)) {
+  // The person of a handed-in invoice meets no hospital's counter.
+  if (stay ? !invoices::stay_at_office(services, stay->hex())
+           : needs_consent_per_stay(services, policy)) {
     return api::bad_body(
         "this product needs a consent for each stay; give it at the hospital's counter");
   }
   if (!policy.holds_its_days()) return api::bad_body("this policy never began");
-  if (has_standing_consent(services, cover, id)) {
+  if (has_standing_consent(services, cover, id, stay)) {
     return fail(Errc::already_exists, "a consent serves this policy already");
   }
   return check_insurer_stays(services.state(), policy.insurer());
@@ -73,8 +78,9 @@ struct ConsentOffer {
 /// The id follows from the policies and the number of consents. So a signature is void once the
 /// insurer adds a policy that the person has not seen, and repeated requests fill no disk.
 Result<ConsentOffer> consent_offer(const Services& services, const PhoneOwner& owner,
-                                   const OwnCover& cover, const PolicyId& id) {
-  TRY(check_consent_is_missing(services, cover, id));
+                                   const OwnCover& cover, const PolicyId& id,
+                                   const std::optional<EncounterId>& stay) {
+  TRY(check_consent_is_missing(services, cover, id, stay));
   const contracts::PolicyState& selected = cover.policies.at(id);
   if (selected.to_day + api::kConsentDaysAfterCover < api::civil_today(services)) {
     return api::bad_body("this cover ended more than two years ago; ask at a counter");
@@ -83,6 +89,8 @@ Result<ConsentOffer> consent_offer(const Services& services, const PhoneOwner& o
   auto& [shown, terms, forms] = out;
   Bytes seen;
   append_big_endian(seen, cover.consents.size(), sizeof(std::uint64_t));
+  if (stay) append(seen, stay->view());
+  shown.encounter = terms.encounter = stay;
   std::uint32_t last_day = 0;
   for (const auto& [other, policy] : cover.policies) {
     if (!policy.holds_its_days()) continue;
@@ -136,7 +144,8 @@ void add_short_terms(const ApiCall& call, const contracts::PolicyState& policy,
 }
 
 Result<v1::MyPolicies::Out> list_own_policies(Phones& phones, const ApiCall& call,
-                                              const PhoneOwner& owner, const v1::NoInputs&) {
+                                              const PhoneOwner& owner,
+                                              const v1::MyPolicies::In& in) {
   const Services& services = call.services;
   TRY(phones.record_look(owner));
   v1::MyPolicies::Out out;
@@ -153,7 +162,8 @@ Result<v1::MyPolicies::Out> list_own_policies(Phones& phones, const ApiCall& cal
                         .state = is_ended ? "ended" : std::string(enum_name(policy.phase)),
                         .consent_per_stay = needs_consent_per_stay(services, policy)};
       row.has_consent = !row.consent_per_stay && has_standing_consent(services, cover, id);
-      if (const auto offer = consent_offer(services, owner, cover, id)) row.offer = offer->shown;
+      if (const auto offer = consent_offer(services, owner, cover, id, in.encounter))
+        row.offer = offer->shown;
       add_short_terms(call, policy, row);
       out.policies.push_back(std::move(row));
     }
@@ -172,7 +182,7 @@ Result<v1::PreparedForPhone> prepare_own_consent(const ApiCall& call, const Phon
   if (!policy || !owner.person.has(policy->subject)) return no_own_policy();
   const OwnCover cover = own_cover(call.services, policy->subject);
   if (!cover.policies.contains(id)) return no_own_policy();
-  TRY(const ConsentOffer offer, consent_offer(call.services, owner, cover, id));
+  TRY(const ConsentOffer offer, consent_offer(call.services, owner, cover, id, in.encounter));
   const auto operation =
       contracts::make_operation(contracts::ConsentGive{{}, offer.terms}, RequestId{});
   return v1::PreparedForPhone{for_phone(call, operation, kCare)};
@@ -185,7 +195,7 @@ Result<void> accept_own_consent(const Services& services, const PhoneOwner& owne
   if (!owner.person.has(terms.subject)) return no_own_policy();
   const OwnCover cover = own_cover(services, terms.subject);
   for (const auto& one : cover.policies) {
-    const auto offer = consent_offer(services, owner, cover, one.first);
+    const auto offer = consent_offer(services, owner, cover, one.first, terms.encounter);
     if (!offer || encode(offer->terms) != encode(terms)) continue;
     services.forms.keep(offer->forms);
     return ok();

@@ -17,6 +17,7 @@ RECORD(OfferedConsent,
     (std::vector<contracts::RecordClass>, classes, "of records"),
     (std::uint64_t, level_max, "highest level included"),
     (TimeMs, to_ms, "when it ends"),
+    (Omitted<EncounterId>, encounter, "the stay to which it is limited"),
     (std::vector<PolicyId>, policies, "all that it will serve"),
     (bool, allows_debit, "one of them waits for its premium from a personal account"));
 
@@ -51,7 +52,9 @@ struct MyPolicies {
       .retry = Retry::runs_again,
       .in_upgrade_mode = true,
   };
-  using In = NoInputs;
+  RECORD(In,
+      (std::optional<EncounterId>, encounter,
+       "of a handed-in invoice: each `offer` is for this stay alone"));
   RECORD(Out, (std::vector<OwnPolicy>, policies, "the latest cover first"));
 };
 
@@ -68,7 +71,9 @@ struct PrepareMyConsent {
       .roles = kPerson,
       .retry = Retry::runs_again,
   };
-  RECORD(In, (PolicyId, policy, "id of the policy", .place = Place::path));
+  RECORD(In,
+      (PolicyId, policy, "id of the policy", .place = Place::path),
+      (std::optional<EncounterId>, encounter, "as in the offer", .place = Place::query));
   using Out = PreparedForPhone;
 };
 

@@ -12,6 +12,7 @@
 #include "node/regions/office/office_stays.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/restores.h"
+#include "node/runtime/tables/invoice_tables.h"
 #include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node::regions {
@@ -33,7 +34,9 @@ Result<std::vector<OfficeEntry>> office_entries(const Services& services, std::u
     for (const contracts::DecisionRef& one : contracts::account_entries(state, row.account)) {
       const auto claim = contracts::find_claim(state, one.claim);
       if (!claim) return fail(Errc::internal, "a claim of the account is missing");
-      out.push_back({one, claim->encounter});
+      // No money moves for a handed-in invoice, and it has no hospital.
+      if (!services.store.has(kHandedInStays, claim->encounter))
+        out.push_back({one, claim->encounter});
     }
   }
   return out;

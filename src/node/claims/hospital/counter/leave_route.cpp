@@ -44,6 +44,10 @@ Result<bool> record_leaving(const StayLedger::Held& /*held*/, const SplitReader&
   const JournalLock locked = lock_stay_journal(in.stay);
   TRY(const Split split, splits.read(in.stay));
   TRY(const claims::StayMoney money, read_stay_money(services, in.stay));
+  if (money.is_handed_in) {
+    return fail(Errc::bad_argument,
+                "this invoice was handed in, so the clearing centre collects and refunds nothing");
+  }
   if (money.versions.back().number != split.bill_version)
     return fail(Errc::busy, "nothing was done: the bill has just changed");
   TRY(const StayJournal journal, read_stay_journal(services, in.stay));

@@ -12,6 +12,7 @@
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/submitter.h"
+#include "node/runtime/tables/invoice_tables.h"
 #include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
@@ -112,6 +113,7 @@ Result<claims::StayMoney> read_stay_money(const Services& services, const Encoun
   TRY(const auto visit, services.store.get(kCounterVisits, stay));
   if (visit) out.departure = visit->departure;
   out.is_at_counter = totals && totals->was_at_counter && !out.departure;
+  out.is_handed_in = services.store.has(kHandedInStays, stay);
   return out;
 }
 

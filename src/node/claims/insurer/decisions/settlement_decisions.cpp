@@ -406,6 +406,7 @@ bool ClaimAdjudicator::is_prescription_filled(const Draft& draft) const {
 PayeeKind payee_of_decision(const CaseFile& file, const contracts::Decision& decision,
                             bool is_at_counter, bool is_hospital_silent) {
   const contracts::SettlementFacts& facts = file.settlement;
+  if (file.payload.is_handed_in()) return PayeeKind::person;
   // Without the hospital, a first payout can still go to the person.
   if (facts.returned > 0 || facts.cancels_repayment() || (!facts.standing && is_hospital_silent))
     return PayeeKind::person;

@@ -23,12 +23,14 @@ struct ComparedBill {
   std::uint32_t bill_version = 0;
   bool is_duplicate = false;
   claims::BillOutline outline;
+  std::optional<claims::BillSum> sum{};
 
   FIELDS(ComparedBill){
       FIELD(bill_version, "that the outline is of"),
       FIELD(is_duplicate, "it repeated or overlapped a bill that counted"),
       FIELD(outline, "what is compared"),
   };
+  ADDED_FIELD(sum, "what is compared besides");
 };
 
 /// Another stay of the person that a bill may repeat.
