@@ -40,20 +40,34 @@ struct BillOutline {
 BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId& reporter,
                        int utc_offset_minutes);
 
+/// What is compared besides, because a clerk types a handed-in bill with other items and times.
+struct BillSum {
+  std::uint64_t total = 0;
+  bool is_handed_in = false;
+
+  FIELDS(BillSum){FIELD(total, "of all invoices, minor units"),
+                  FIELD(is_handed_in, "as the bill states")};
+};
+BillSum sum_of(const contracts::ClaimPayload& bill);
+
 enum class CopySign : std::uint8_t {
-  overlap = 1,      ///< the person cannot have had both stays
-  invoice_number,   ///< an invoice of each has the same number
-  items_and_time,   ///< the same items at the same time
-  items_and_number  ///< the same items under one stay number of one hospital
+  overlap = 1,       ///< the person cannot have had both stays
+  invoice_number,    ///< an invoice of each has the same number
+  items_and_time,    ///< the same items at the same time
+  items_and_number,  ///< the same items under one stay number of one hospital
+  total_and_day      ///< the same total and a common day, and one is handed in
 };
 constexpr auto enum_names(CopySign) {
-  return std::array<std::string_view, 5>{"", "overlap", "invoice_number", "items_and_time",
-                                         "items_and_number"};
+  return std::array<std::string_view, 6>{
+      "", "overlap", "invoice_number", "items_and_time", "items_and_number", "total_and_day"};
 }
 
 /// Ascending; empty if nothing speaks against paying both. The order of the two does not matter.
 /// Requires: they are of one person and of different stays.
 std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b);
+/// The sign total_and_day. A total that an earlier release has not kept may be the same.
+bool share_total_and_day(const BillOutline& a, const BillSum& of_a, const BillOutline& b,
+                         const std::optional<BillSum>& of_b);
 
 /// First and last days count.
 std::uint32_t common_days(const BillOutline& a, const BillOutline& b);

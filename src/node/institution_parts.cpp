@@ -70,6 +70,7 @@
 #include "node/insurance/products/statistics_agent.h"
 #include "node/interfaces/dashboard/totals.h"
 #include "node/interfaces/explorer/hash_index.h"
+#include "node/interfaces/invoices/invoice_routes.h"
 #include "node/interfaces/notices/notice_routes.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/interfaces/systems/fhir_routes.h"
@@ -257,6 +258,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   regions::RegionAccounts region_accounts{services, region_directory, exporter};
   std::optional<Counter> counter;
   std::optional<regions::Office> office;
+  std::optional<invoices::Invoices> handed_in;
   std::optional<MoneyTasks> money_tasks;
   std::unique_ptr<BillDeposits> deposits;
   std::unique_ptr<ContentExchange> content_exchange;
@@ -332,6 +334,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   TRY(attestor, Attestor::open(services, *notices));
   access_notices.emplace(services, *notices);
   phones.emplace(services, *attestor);
+  handed_in.emplace(services, *notices, *phones);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   serve_form_questions(services);
@@ -698,6 +701,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  regions::directory_routes(),
                  regions::region_routes({all.region_directory, *all.office, all.exporter,
                                          all.region_accounts, *all.counter}),
+                 all.handed_in->routes(),
                  patient_record_routes(),
                  emergency_count_routes(),
                  insured_routes(),

@@ -28,6 +28,7 @@ using nlohmann::json;
 struct CounterOptions {
   bool allow_debit = false;
   std::string id;
+  std::string encounter;
   std::string person;
   std::string person_file;
   std::string after;
@@ -282,11 +283,13 @@ void print_my_policies(json answer) {
 
 Result<json> give_my_consent(ApiClient& client, const Profile& profile,
                              const CounterOptions& given) {
-  TRY(const json rows, client.call<v1::MyPolicies>({}));
+  TRY(const auto id_of_stay, v1::id_or_zeros<EncounterId>(given.encounter, "encounter"));
+  const auto stay = id_of_stay.is_zero() ? std::nullopt : std::optional(id_of_stay);
+  TRY(const json rows, client.call<v1::MyPolicies>({stay}));
   for (const json& policy : rows["policies"]) {
     const std::string id = exact_text_at(policy, "policy");
     if (given.id.size() < 8 || !id.starts_with(given.id)) continue;
-    TRY(json prepared, client.call<v1::PrepareMyConsent>(id, {}));
+    TRY(json prepared, client.call<v1::PrepareMyConsent>(id, {.encounter = stay}));
     prepared["request_id"] = crypto::random_id<RequestId>().hex();
     const json offer = policy.value("offer", json::object());
     if (offer.value("allows_debit", false) && !given.allow_debit) {
@@ -340,6 +343,8 @@ void add_my_command(CLI::App& group, Context& context, const std::string& name, 
   command->get_option("--person-key")->required();
   if (name == "consent") {
     command->add_option("policy", options->id, "policy id")->required();
+    command->add_option("--encounter", options->encounter,
+                        "only for this stay of a handed-in invoice");
     command->add_flag("--allow-debit", options->allow_debit,
                       "also let the insurer debit an unpaid premium");
   }

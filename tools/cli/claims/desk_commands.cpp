@@ -73,7 +73,8 @@ std::string shared_text(const json& other) {
       {"overlap", "the stays overlap"},
       {"invoice_number", "the same invoice number"},
       {"items_and_time", "the same items at the same time"},
-      {"items_and_number", "the same items and stay number"}};
+      {"items_and_number", "the same items and stay number"},
+      {"total_and_day", "the same total, and one was handed in"}};
   std::string out;
   for (const json& sign : other["signs"]) {
     const auto found = kSigns.find(sign.get<std::string>());

@@ -188,7 +188,7 @@ RECORD(CaseBill,
     (Omitted<CasePrescription>, prescription, "on which the bill rests"));
 using NamedBill = Named<"Bill", CaseBill>;
 
-using CopySignName = OneOf<"overlap|invoice_number|items_and_time|items_and_number">;
+using CopySignName = OneOf<"overlap|invoice_number|items_and_time|items_and_number|total_and_day">;
 
 RECORD(SimilarClaim,
     (Omitted<ClaimId>, claim, "its id, if this insurer knows it"),

@@ -25,6 +25,7 @@ struct OwnBill {
   claims::BillOutline outline;
   std::set<PolicyId> policies;        ///< of the person at this insurer
   std::vector<Hash> stays_of_number;  ///< that have the bill's stay number
+  claims::BillSum sum{};
 };
 
 struct OtherClaim {
@@ -126,7 +127,8 @@ Result<std::optional<ComparedBill>> open_outline(const Services& services, const
       {},
       one.claim.payload.version,
       false,
-      claims::outline_of(*bill, one.claim.reporter, services.genesis.utc_offset_minutes)});
+      claims::outline_of(*bill, one.claim.reporter, services.genesis.utc_offset_minutes),
+      claims::sum_of(*bill)});
 }
 
 /// An amount that this node cannot open counts as paid.
@@ -146,6 +148,8 @@ std::optional<SimilarBill> similar_bill(const Services& services, const OwnBill&
     has_outline = true;
     const claims::BillOutline& outline = one.compared->outline;
     std::vector<claims::CopySign> signs = claims::signs_of_copy(own.outline, outline);
+    if (claims::share_total_and_day(own.outline, own.sum, outline, one.compared->sum))
+      signs.push_back(claims::CopySign::total_and_day);
     if (signs.empty() || (out && out->counts)) continue;
     out = SimilarBill{one.claim.id, std::move(signs), claims::common_days(own.outline, outline),
                       !one.compared->is_duplicate || has_paid(services, one.claim)};
@@ -195,7 +199,8 @@ Result<Comparison> compare_and_keep(const Services& services, const OwnBill& own
   out.was_duplicate = is_kept && kept->is_duplicate;
   if (!is_kept || (for_program && out.was_duplicate != out.is_duplicate())) {
     Changes changes;
-    changes.put(kComparedBills, own.claim.id, {{}, version, out.is_duplicate(), own.outline});
+    changes.put(kComparedBills, own.claim.id,
+                {{}, version, out.is_duplicate(), own.outline, own.sum});
     services.store.commit_later(std::move(changes));
   }
   return out;
@@ -249,7 +254,12 @@ Result<bool> is_still_duplicate(const Services& services, const ClaimOfStay& own
                                 const ComparedBill& compared, std::set<PolicyId> policies) {
   const auto stay = contracts::find_encounter(services.state(), own.claim.encounter);
   if (!stay) return false;
-  const OwnBill facts{own, *stay, compared.outline, std::move(policies), {}};
+  const OwnBill facts{own,
+                      *stay,
+                      compared.outline,
+                      std::move(policies),
+                      {},
+                      compared.sum.value_or(claims::BillSum{})};
   TRY(const OtherStays others, read_other_stays(services, facts));
   return std::ranges::any_of(others, [&](const auto& one) {
     const auto similar = similar_bill(services, facts, one.second);
@@ -264,7 +274,8 @@ Result<Comparison> DuplicateCheck::compare(const ClaimOfStay& own, const Encount
                 stay,
                 claims::outline_of(bill, own.claim.reporter, services_.genesis.utc_offset_minutes),
                 policies_of_claimant(services_, own, bill.person.value),
-                {}};
+                {},
+                claims::sum_of(bill)};
   TRY(facts.stays_of_number, stays_with_number(services_, bill.encounter_number));
   std::unique_lock lock(mutex_);
   TRY(OtherStays others, read_other_stays(services_, facts));
