@@ -26,11 +26,7 @@ const char* defect_of_sent_bill(const contracts::ClaimPayload& bill, const ledge
       vault::normalize_person_id(bill.person.value).empty()) {
     return "the home region does not take this kind of ID number";
   }
-<<<<<<< Updated upstream
   if (bill.is_handed_in()) return "only a clearing centre reports an invoice that was handed in";
-=======
-  if (bill.is_handed_in()) return "only the clearing centre marks a bill as handed in";
->>>>>>> Stashed changes
   if (bill.discharged_day < bill.admitted_day) return "the stay ends before it begins";
   if (bill.discharged_day > last_day) return "the discharge lies in the future";
   const auto is_on = [&](TimeMs time, std::uint32_t day) {
