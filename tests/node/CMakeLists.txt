@@ -25,7 +25,7 @@ baolian_test(baolian_node_large_network_test LABEL unit
   SOURCES audit/large_network_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_figures_test LABEL unit
-  SOURCES insurance/figures_test.cpp lab/laboratory_test.cpp ../ledger/fixture.cpp
+  SOURCES insurance/figures_test.cpp insurance/month_end_test.cpp lab/laboratory_test.cpp ../ledger/fixture.cpp
   LINK baolian::node nlohmann_json::nlohmann_json fmt::fmt)
 baolian_test(baolian_node_counter_test LABEL unit
   SOURCES claims/counter_test.cpp claims/deaths_test.cpp claims/stay_journal_test.cpp claims/reference_numbers_test.cpp runtime/typed_route_test.cpp

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "node/claims/common/case_names.h"
+#include "node/claims/common/claim_months.h"
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/base/decision_id.h"
@@ -14,7 +15,7 @@ namespace baolian::node {
 namespace {
 
 /// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
-constexpr Height kIndexVersion{8};
+constexpr Height kIndexVersion{9};
 constexpr auto kLagMax = std::chrono::seconds(2);
 
 void add_letter_keys(const claims::ClaimRows& rows, std::set<Bytes>& out) {
@@ -63,6 +64,8 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
   if (claim.insurer() == services.self) {
     add_letter_keys(rows, out);
     add_payout_case_keys(services, id, out);
+    for (const CivilMonth month : months_of_claim(services, rows))
+      out.insert(row_key(kClaimsOfMonths, {month, id}));
   }
   out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
   return out;

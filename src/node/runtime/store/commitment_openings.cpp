@@ -44,13 +44,6 @@ std::optional<Value> first_of(const LocalStore& store,
   return rows->front().value;
 }
 
-BalanceOpening whole_payout(const DecisionFile& file) {
-  BalanceOpening out;
-  if (file.settlement) out = claims::plus(file.settlement->kept, file.settlement->benefit);
-  for (const BalanceOpening& one : file.payouts) out = claims::plus(out, one);
-  return out;
-}
-
 /// The first decision with this commitment that `fits`.
 template <typename Fits>
 Result<KeptDecision> find_kept(const LocalStore& store, const Commitment& decision,
@@ -71,6 +64,13 @@ std::optional<contracts::ClaimsDecide> content_if(const DecisionFile& file, cons
 }
 
 }  // namespace
+
+BalanceOpening whole_payout(const DecisionFile& file) {
+  BalanceOpening out;
+  if (file.settlement) out = claims::plus(file.settlement->kept, file.settlement->benefit);
+  for (const BalanceOpening& one : file.payouts) out = claims::plus(out, one);
+  return out;
+}
 
 bool has_amounts_of(const contracts::ClaimsDecide& content, const contracts::PayoutState& payout) {
   return content.settlement && content.settlement->kept == payout.kept &&

@@ -12,6 +12,9 @@
 
 namespace baolian::node {
 
+/// The sum of a decision's payouts, its benefit and its kept part.
+BalanceOpening whole_payout(const DecisionFile& file);
+
 /// Whether payouts, kept part and benefit are those that stand on the chain.
 bool has_amounts_of(const contracts::ClaimsDecide& content, const contracts::PayoutState& payout);
 

@@ -1,0 +1,138 @@
+#include <algorithm>
+
+#include "claims/cover_years.h"
+#include "claims/decision_sums.h"
+#include "contracts/accounts/accounts.h"
+#include "contracts/products/figures.h"
+#include "node/claims/accounts/account_sums.h"
+#include "node/insurance/finance/gathering.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/posted_openings.h"
+#include "node/runtime/tasks/staff_task.h"
+
+namespace baolian::node::finance {
+namespace {
+
+/// The state has no time for it. If a snapshot skipped the entry, the filing counts.
+TimeMs withdrawal_time(const ledger::Chain& chain, const ClaimId& id, TimeMs filed_at) {
+  constexpr std::size_t kPage = 1000;
+  const auto ends_claim = [](const ledger::EventMark& event) {
+    using enum contracts::EventKind;
+    const auto kind = static_cast<contracts::EventKind>(event.kind);
+    return kind == claim_withdrawn || kind == claims_withdrawn || kind == discharge_amended;
+  };
+  for (std::uint64_t next = 0;;) {
+    const auto entries = chain.log_entries({ledger::LogKind::claim, as_subject(id)}, TimeMs{},
+                                           TimeMs{UINT64_MAX}, next, kPage);
+    const auto rows = chain.operations_of(entries);
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+      const auto& row = rows[i];
+      if (row && std::ranges::any_of(row->events, ends_claim)) return entries[i].entry.time;
+    }
+    if (entries.size() < kPage) return filed_at;
+    next = entries.back().index + 1;
+  }
+}
+
+}  // namespace
+
+TimeMs end_of(const Services& services, std::uint32_t month) {
+  return contracts::end_of_month(static_cast<std::uint16_t>(month),
+                                 services.genesis.utc_offset_minutes);
+}
+
+Result<void> for_each_booking(const Services& services, std::uint32_t month,
+                              const std::function<Result<void>(TimeMs, const JournalKey&)>& visit) {
+  const TimeMs end = end_of(services, month);
+  const std::pair begin(month == 0 ? TimeMs{} : end_of(services, month - 1), JournalKey());
+  Result<void> visited;
+  TRY(services.store.find_key(kJournalByTime, begin, [&](const auto& key) {
+    if (key.first < end) visited = visit(key.first, key.second);
+    return key.first >= end || !visited;
+  }));
+  return visited;
+}
+
+std::int64_t paid_out(const JournalEntry& entry) {
+  const auto amount = static_cast<std::int64_t>(entry.amount);
+  return entry.debit == JournalAccount::payee ? amount : -amount;
+}
+
+Result<void> ClaimReader::add_payout(const ClaimId& id, const contracts::ClaimState& claim,
+                                     std::uint16_t number, ClaimHistory& out) {
+  const auto decided = contracts::find_decision(services_.state(), id, number);
+  if (!decided || decided->decided_at >= end_of(services_, month_)) return ok();
+  const auto kept = services_.openings.find(decided->decision);
+  if (!kept && kept.error().code != Errc::not_found) return kept.error();
+  out.lacks_payout = out.lacks_payout || !kept;
+  if (!kept) return ok();
+  const BalanceOpening whole = opened_[decided->decision] = whole_payout(kept->file);
+  Payout& one = out.payouts.emplace_back(Payout{.number = number,
+                                                .at = decided->decided_at,
+                                                .bill_version = decided->payload_version,
+                                                .adds = !decided->settled});
+  one.payout = one.granted = static_cast<std::int64_t>(whole.amount);
+  // A copy that came back from the hospital has only the amounts.
+  if (const auto decision = decode<contracts::Decision>(kept->file.decision)) {
+    one.billed = decision->billed;
+    one.discharged_day = claims::order_by_trace(*decision, claim.encounter).discharged_day;
+  }
+  if (const auto& own = kept->file.settlement) {
+    const auto& grant = own->facts.grant;
+    one.granted -= static_cast<std::int64_t>(own->kept.amount);
+    one.overpaid = static_cast<std::int64_t>(grant ? own->overpayment : own->kept.amount);
+    if (grant) one.discharged_day = grant->order.discharged_day;
+  }
+  if (!decided->settled || decided->settled->payee == contracts::PayeeKind::person) return ok();
+  const auto month = static_cast<std::uint16_t>(month_at(services_, one.at).value);
+  const auto [account, is_new] = settled_.try_emplace({services_.self, claim.reporter, month});
+  if (is_new) {
+    const auto row = contracts::find_account(services_.state(), account->first);
+    if (row) account->second = row->settled_at;
+  }
+  one.account_settled_at = account->second;
+  return ok();
+}
+
+Result<ClaimHistory> ClaimReader::history(const ClaimId& id, const contracts::ClaimState& claim,
+                                          Cell cell) {
+  ClaimHistory out{.cell = cell, .corrections = correction_times(services_, claim)};
+  for (std::uint16_t number = 1; number < claim.next_decision; ++number)
+    TRY(add_payout(id, claim, number, out));
+  if (out.payouts.size() + 1 < claim.next_decision) {
+    TRY(out.waits, waiting_amounts(services_, id, claim));
+  }
+  TRY(const std::vector<JournalEntry> entries, journal_of(services_.store, as_subject(id)));
+  for (const JournalEntry& one : entries)
+    out.transfers.push_back({one.at, one.decision, paid_out(one)});
+  if (contracts::is_over(claim.phase))
+    out.withdrawn_at = withdrawal_time(services_.chain, id, claim.filed_at);
+  return out;
+}
+
+std::optional<std::int64_t> ClaimReader::countersigned(const ProductId& product) const {
+  const auto month = static_cast<std::uint16_t>(month_);
+  const auto row = ledger::read_as<contracts::ProductPayouts>(
+      services_.state(), contracts::keys::product_payouts(product, month));
+  if (!row) return 0;
+  const auto open = [this](const Commitment& decision) -> std::optional<BalanceOpening> {
+    if (decision.is_zero()) return BalanceOpening();
+    const auto known = opened_.find(decision);
+    return known != opened_.end() ? known->second : services_.openings.opened_payout(decision);
+  };
+  AccountOpening sum;
+  const auto lacks_opening = [&](const ledger::KeyValue& term) {
+    const auto entry = decode<contracts::ProductEntry>(term.value);
+    const auto added = entry ? open(entry->added) : std::nullopt;
+    const auto taken = entry ? open(entry->taken) : std::nullopt;
+    if (!added || !taken) return true;
+    sum.amount += static_cast<std::int64_t>(added->amount - taken->amount);
+    sum.blinding = crypto::add(sum.blinding, crypto::subtract(added->blinding, taken->blinding));
+    return false;
+  };
+  const Bytes terms = contracts::keys::product_entries(product, month);
+  if (ledger::find_row(services_.state(), terms, lacks_opening)) return std::nullopt;
+  return opens_account(row->sum, sum) ? std::optional(sum.amount) : std::nullopt;
+}
+
+}  // namespace baolian::node::finance
