@@ -57,6 +57,7 @@
 #include "node/insurance/deaths/death_fetcher.h"
 #include "node/insurance/deaths/death_register.h"
 #include "node/insurance/deaths/old_deaths.h"
+#include "node/insurance/finance/month_end.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/life_routes.h"
@@ -242,9 +243,10 @@ struct InstitutionParts::State : Base, InstitutionStores {
   ChainBookings bookings{services, std::bind_front(&Monitor::has_caught_up, &monitor)};
   ClaimWork work{reconciler, std::bind_front(&Readiness::since, &readiness)};
   ClaimIndex index{services};
-  Recovering recovering{
-      services,
-      [this] { return monitor.has_caught_up() && index.wait() && index.wait_for_records(); }};
+  const std::function<bool()> has_handled_all = [this] {
+    return monitor.has_caught_up() && index.wait() && index.wait_for_records();
+  };
+  Recovering recovering{services, has_handled_all};
   PayoutChecker payouts{services, *contents, index, work};
   DeathRegister death_register{services};
   DeathFetcher death_fetcher{services,
@@ -280,6 +282,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   GovernanceAgent governance{services};
   BackupRunner backups{services};
   AccountAgent accounts{services};
+  finance::MonthEnd month_end{services, *contents, has_handled_all};
   dashboard::Totals totals{services};
   explorer::HashIndex hash_index{services};
   DeadlineSweeper deadlines{services};
@@ -718,6 +721,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  policy_money_routes(all.death_fetcher),
                  death_routes(all.death_register),
                  account_routes(all.accounts),
+                 all.month_end.routes(all.accounts),
                  erasure_routes(*all.erasures, *all.destroyer),
                  access_report_routes(all.reports),
                  staff_check_routes(all.staff_checker),

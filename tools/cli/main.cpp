@@ -13,6 +13,7 @@
 #include "cli/erasure/erasure_commands.h"
 #include "cli/explorer/chain_commands.h"
 #include "cli/insurance/death_commands.h"
+#include "cli/insurance/finance_commands.h"
 #include "cli/interfaces/feed_commands.h"
 #include "cli/interfaces/interface_commands.h"
 #include "cli/interfaces/token_commands.h"
@@ -68,6 +69,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_claim_commands(app, context);
   baolian::cli::add_payment_commands(app, context);
   baolian::cli::add_account_commands(app, context);
+  baolian::cli::add_finance_commands(app, context);
   baolian::cli::add_letter_commands(app, context);
   baolian::cli::add_notice_commands(app, context);
   baolian::cli::add_desk_commands(app, context);

@@ -12,6 +12,7 @@
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/deaths.h"
 #include "node/claims/common/term_facts.h"
+#include "node/claims/insurer/decisions/highest_grant.h"
 #include "node/claims/insurer/desk/missing_contents.h"
 #include "node/claims/insurer/desk/missing_facts.h"
 #include "node/claims/years/held_years.h"
@@ -559,6 +560,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
         payee_of_decision(out.file, out.decision, out.is_at_counter, out.is_hospital_silent);
     TRY(check_outside_money(holds, out.decision, payee == contracts::PayeeKind::institution));
   }
+  if (out.decision.outcome != Outcome::payable) note_waiting_amount(services_, out.file, input);
   TRY(complete(out));
   if (ruling || out.file.settlement.is_corrected)
     note_doubt_of_facts(services_, out.file, input, out.content.decision);
