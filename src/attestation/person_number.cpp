@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include "formats/fhir/persons/identity_documents.h"
+
 namespace baolian::node {
 namespace {
 
@@ -16,7 +18,8 @@ CivilDate civil_date(std::uint32_t day) {
 }
 
 bool is_minor(const PersonNumber& person, const CivilDate& today) {
-  if (!person.birth) return false;
+  if (!person.birth)
+    return fhir::document_of_number(person.number) == fhir::Document::birth_certificate;
   const CivilDate adult_from{person.birth->year + kAdultYears, person.birth->month,
                              person.birth->day};
   return today < adult_from;

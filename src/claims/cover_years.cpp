@@ -14,6 +14,13 @@ void sort_by_first_day(CoverPeriods& periods) {
   });
 }
 
+/// No other policy is enrolled from the first day of one that holds its days.
+bool repeats(const contracts::PolicyState& added, const contracts::PolicyState& old) {
+  return added.from_day == old.from_day && added.subject != old.subject &&
+         added.enrolled_at > old.enrolled_at &&
+         (old.holds_its_days() || old.life.ended_at > added.enrolled_at);
+}
+
 }  // namespace
 
 contracts::PolicyState policy_as_of(const ledger::StateReader& state, const PolicyId& id,
@@ -56,7 +63,10 @@ std::vector<PolicyId> year_of(CoverPeriods periods, const PolicyId& id) {
   bool is_found = false;
   std::uint32_t last_day = 0;
   for (const CoverPeriod& one : periods) {
-    if (one.policy.from_day > last_day) {
+    const auto is_repeated = [&](const CoverPeriod& old) {
+      return repeats(one.policy, old.policy);
+    };
+    if (one.policy.from_day > last_day && std::ranges::none_of(periods, is_repeated)) {
       if (is_found) break;
       out.clear();
     }
@@ -85,7 +95,7 @@ TimeMs first_enrolment(CoverPeriods periods, const contracts::PolicyState& own,
   for (const CoverPeriod& one : periods) {
     const contracts::PolicyState& other = one.policy;
     if (other.phase != contracts::PolicyPhase::active) continue;
-    if (other.from_day >= day || other.to_day + gap_days + 1 < day) continue;
+    if (other.from_day > day || other.to_day + gap_days + 1 < day) continue;
     day = other.from_day;
     out = std::min(out, other.enrolled_at);
   }

@@ -35,7 +35,7 @@ CoverPeriod cover_period(const ledger::StateReader& state, const PolicyId& id,
 
 /// The policies that share deductibles and limits with this one, by their first days: a policy
 /// that begins within the agreed days of an ended one continues its year, unless that one never
-/// began. Empty for an unknown id.
+/// began. So does one that repeats a policy under another number. Empty for an unknown id.
 std::vector<PolicyId> year_of(CoverPeriods periods, const PolicyId& id);
 
 /// The same at an earlier time: a policy that has lost all its days since then still held its year.

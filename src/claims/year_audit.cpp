@@ -42,6 +42,20 @@ Result<contracts::PolicyYear> year_from(const CoverHistory& history, const Audit
   return out;
 }
 
+template <typename Policies>
+void add_family(const CoverHistory& history, const AuditedClaims& standing, const Policies& family,
+                contracts::PolicyYear& year) {
+  for (const PolicyId& policy : family) {
+    if (year.bills.empty() || !history.family.contains(policy)) continue;
+    contracts::PolicyYear theirs;
+    if (history.openings.contains(policy)) theirs.opening = history.openings.at(policy).sums;
+    for (const auto& [claim, one] : standing) {
+      if (one->policy == policy) theirs.bills.push_back(one->bill);
+    }
+    year.family.append_range(contracts::family_expenses(*year.bills.back().product, theirs));
+  }
+}
+
 bool builds_on(const AuditedDecision& audited, const AuditedDecision* replaced) {
   const contracts::SettlementFacts& stated = audited.stated;
   if (replaced == nullptr || !stated.standing) return replaced == nullptr && !stated.standing;
@@ -96,6 +110,12 @@ bool has_true_cause(const CoverHistory& history, const AuditedDecision& audited,
   }
   const auto named = contracts::id_cast<ClaimId>(cause.id);
   if (cause.kind != CauseKind::year || named == audited.bill.claim) return false;
+  if (named.is_zero() && audited.bill.product->has_family_deductible()) {
+    return !history.unopened.empty() ||
+           std::ranges::any_of(history.decisions, [&](const AuditedDecision& one) {
+             return one.bill.claim != audited.bill.claim && one.position < audited.position;
+           });
+  }
   const auto unopened = history.unopened.find({named, cause.number});
   if (unopened != history.unopened.end()) return unopened->second < audited.position;
   return std::ranges::any_of(history.decisions, [&](const AuditedDecision& one) {
@@ -194,6 +214,7 @@ Result<YearVerdict> audit_decision(const CoverHistory& history, const AuditedDec
   if (!is_about_money) bill.stay_expenses = stay_expenses_before(periods, standing, audited);
   std::erase_if(year.bills, [&](const auto& one) { return one.claim == claim; });
   year.bills.push_back(bill);
+  add_family(history, standing, audited.stated.grant->family, year);
   TRY(const contracts::YearReplay replayed, contracts::replay(year));
 
   out.replaced = builds_on(audited, replaced);
@@ -224,6 +245,7 @@ Result<std::vector<OutdatedGrant>> outdated_grants(const CoverHistory& history,
     bill.decision = {};
     bill.decision.payable = one.bill.decision.payable;  // other bills may set it off
   }
+  add_family(history, standing, history.family, year);
   TRY(const contracts::YearReplay replayed, contracts::replay(year));
   std::vector<OutdatedGrant> out;
   for (const auto& [claim, step] : replayed.steps) {

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "claims/cover_years.h"
@@ -39,9 +40,10 @@ struct PolicyOpening {
   bool is_carried_over = false;  ///< opening balances, which include the year's earlier policies
 };
 
-/// Of one person and product.
+/// Of one person and product, and of the relatives that its decisions name.
 struct CoverHistory {
-  CoverPeriods periods{};
+  CoverPeriods periods{};  ///< the person's
+  std::set<PolicyId> family{};
   std::map<PolicyId, PolicyOpening> openings{};
   std::vector<AuditedDecision> decisions{};  ///< in the order of the chain
   /// Voided decisions that do not open, by claim and number. They count only as causes.

@@ -1,11 +1,13 @@
 #include "formats/fhir/fhir_person.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/person_number.h"
+#include "formats/fhir/persons/identity_documents.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::fhir {
@@ -64,11 +66,42 @@ bool identifies(const JsonNode& reference, const BundleEntry& patient) {
 /// The number by which the chain would know the person. An insurer may know a resident number whose
 /// check character is wrong, so the node decides on that.
 Result<std::string> usable_number(const std::string& value, const std::string& system) {
-  const auto read = read_person_number(value, {system});
+  const auto read = read_chain_number(value, {system});
   if (read) return read->number;
   std::string written = vault::normalize_person_id(value);
   if (has_resident_form(written)) return written;
   return read.error();
+}
+
+Error two_numbers_at(const std::string& place) {
+  // Neither their order nor `use` proves which one is the patient's.
+  return fail_at(Errc::fhir_no_person, place,
+                 "two different numbers of one system name the person; send only the right "
+                 "one, or give the other the use 'old'");
+}
+
+/// For a Patient without a number of the chain's own systems.
+Result<PersonId> read_document(const BundleEntry& patient, std::string_view day) {
+  const std::string place = patient.place();
+  std::map<Document, PersonId> found;
+  for (const JsonNode& identifier : patient.resource->items_of("identifier")) {
+    const auto document = document_of_system(text_in(&identifier, "system"));
+    TRY(const bool is_valid, is_in_use(identifier, place, day));
+    if (!document || !is_valid) continue;
+    TRY(const std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
+    const auto number = number_of_document(*document, value);
+    if (!number) {
+      return fail(Errc::fhir_no_person,
+                  place + " identifier: " + number.error().context + "; correct the number");
+    }
+    const PersonId person{identifier_of(*number, {}).system, *number};
+    if (found.emplace(*document, person).first->second.value != *number)
+      return two_numbers_at(place);
+  }
+  if (!found.empty()) return found.begin()->second;
+  return fail_at(Errc::fhir_no_person, place,
+                 "no identifier of a system that names persons on this chain (genesis "
+                 "person_id_systems)");
 }
 
 /// What programs write for a missing value. "Null" is a family name.
@@ -233,19 +266,14 @@ Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::
       found = PersonId{std::move(system), std::move(value)};
       found_number = *number;
     } else if (*number != found_number) {
-      // Neither their order nor `use` proves which one is the patient's.
-      return fail_at(Errc::fhir_no_person, place,
-                     "two different numbers of one system name the person; send only the right "
-                     "one, or give the other the use 'old'");
+      return two_numbers_at(place);
     }
   }
   if (found) return *std::move(found);
   if (!wrong.empty()) {
     return fail(Errc::fhir_no_person, place + " identifier: " + wrong + "; correct the number");
   }
-  return fail_at(Errc::fhir_no_person, place,
-                 "no identifier of a system that names persons on this chain (genesis "
-                 "person_id_systems)");
+  return read_document(patient, day);
 }
 
 }  // namespace baolian::fhir

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "core/normalized_text.h"
+#include "formats/fhir/persons/identity_documents.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::fhir {
@@ -119,6 +120,11 @@ bool has_resident_form(std::string_view number) {
 
 Result<PersonNumber> read_person_number(std::string_view text,
                                         const std::vector<std::string>& systems) {
+  return read_document_number(text, std::nullopt, {}, systems);
+}
+
+Result<PersonNumber> read_chain_number(std::string_view text,
+                                       const std::vector<std::string>& systems) {
   const std::string number = vault::normalize_person_id(text);
   const bool has_residents =
       std::any_of(systems.begin(), systems.end(),

@@ -8,6 +8,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/calendar.h"
 #include "contracts/events.h"
+#include "node/claims/years/families.h"
 #include "node/claims/years/owed_grants.h"
 #include "node/records/access/record_index.h"
 #include "node/runtime/tables/destruction_tables.h"
@@ -74,10 +75,15 @@ std::optional<TimeMs> last_receipt_under_order(const Services& services, const R
 }
 
 /// The policies whose bills can change the claim's grant. Only the insurer knows those under the
-/// person's other pseudonyms.
+/// person's other pseudonyms, and those of relatives.
 Result<std::vector<PolicyId>> policies_around(const Services& services,
                                               const contracts::ClaimState& claim) {
-  if (claim.insurer() == services.self) return policies_of_year(services, claim.policy);
+  if (claim.insurer() == services.self) {
+    TRY(std::vector<PolicyId> out, policies_of_year(services, claim.policy));
+    TRY(const auto family, policies_of_relatives(services, out));
+    out.append_range(family);
+    return out;
+  }
   const ledger::StateReader& state = services.state();
   std::set<PolicyId> ids = {claim.policy};
   ledger::for_each_row(state, contracts::keys::subject_policies(claim.subject),

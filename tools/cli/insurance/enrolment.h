@@ -30,6 +30,8 @@ struct EnrolOptions {
   std::string consent_to;
   std::string premium_class;
   std::string holder;
+  std::string family;
+  std::string birth;
   std::uint32_t product_version = 0;  ///< 0: the newest
   bool skip_enrolled = false;
   bool again = false;
@@ -79,6 +81,9 @@ class Spool {
 
 /// `policy import`.
 void add_import_command(CLI::App& policy_group, Context& context);
+
+/// Adds the answer to one request of an enrolment to those before it.
+void join_enrolled(nlohmann::json& out, nlohmann::json part);
 
 /// How many policies are confirmed, and why the others are not.
 void print_states(const nlohmann::json& lines);

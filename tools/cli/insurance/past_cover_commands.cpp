@@ -9,6 +9,7 @@
 #include "cli/insurance/death_commands.h"
 #include "cli/insurance/enrolment.h"
 #include "cli/insurance/policy_life_commands.h"
+#include "cli/persons/person_file.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
 #include "cli/runtime/task_commands.h"
@@ -87,6 +88,23 @@ Result<json> prepare(Context& context, EnrolOptions& options, const std::string&
   return json{{"file", output}, {"persons", answer["persons"]}};
 }
 
+struct NumberFiles {
+  std::string old;
+  std::string added;
+  std::string output;
+};
+
+Result<json> prepare_number(Context& context, const NumberFiles& named) {
+  if (named.old == "-" && named.added == "-") {
+    return fail(Errc::bad_argument, "only one of --person-file and --new-file can be stdin");
+  }
+  TRY(const std::string old, read_one_person(context, "", named.old));
+  TRY(const std::string added, read_one_person(context, "", named.added));
+  TRY(json answer, context.call<v1::AddNumber>({.person = {old}, .new_person = {added}}));
+  TRY(write_whole(named.output, answer));
+  return json{{"file", named.output}, {"policies", answer["parts"].size()}};
+}
+
 /// The officer's own signature over what the node has checked, for as long as the node says.
 Result<std::string> sign_part(const Profile& profile, const crypto::Signer& signer,
                               const json& part, std::uint64_t life_ms) {
@@ -139,8 +157,12 @@ Result<json> send_approved(Context& context, const std::string& path) {
   std::optional<Error> refusal;
   for (const json* part : parts) {
     const auto answer = send_officer_part(client, *part);
-    if (!part->contains("kind") || (!answer && answer.error().code != Errc::rejected))
-      return answer;
+    const bool is_change = part->contains("kind");
+    if (!answer && (!is_change || answer.error().code != Errc::rejected)) return answer;
+    if (!is_change) {
+      join_enrolled(out, *answer);
+      continue;
+    }
     if (!answer) refusal = answer.error();
     add_changed(out, answer ? *answer : json::object());
   }
@@ -166,10 +188,13 @@ void print_signed(const json& answer) {
   const bool is_change = answer.contains("currency");
   std::vector<input::Table::Column> columns = {{"person"}, {"from"}, {"to"}};
   if (is_change) columns.push_back({"change"});
+  const bool adds_number = answer["lines"].front().contains("old_person");
+  if (adds_number) columns.push_back({"is insured as"});
   input::Table table(std::move(columns));
   for (const json& line : answer["lines"]) {
     std::vector cells = {text_at(line, "person"), text_at(line, "from"), text_at(line, "to")};
     if (is_change) cells.push_back(change_of_line(line, text_at(answer, "currency")));
+    if (adds_number) cells.push_back(text_at(line, "old_person"));
     table.add_row(std::move(cells));
   }
   if (!answer.contains("file")) {
@@ -198,10 +223,29 @@ void add_prepare(CLI::App& group, Context& context) {
   });
 }
 
+void add_number_command(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("add-number", "Insure a person under a new number too");
+  command->footer(
+      "Prepares a second policy for each of the person's policies, with the same year and no\n"
+      "premium. An officer of the bureau signs the file (policy approve), then it is sent (policy\n"
+      "send). The new policies need their own consent (policy confirm).\n\n"
+      "Example:\n  baolian policy add-number --person-file old.txt --new-file new.txt --output "
+      "add.json");
+  const auto old = add_required(*command, "--person-file", "file with the old number; - = stdin");
+  const auto added = add_required(*command, "--new-file", "file with the new number; - = stdin");
+  const auto output = add_required(*command, "--output", "the file to write");
+  command->callback([old, added, output, &context] {
+    show(context, prepare_number(context, {*old, *added, *output}),
+         "{policies:d} policies in {file}; next: baolian policy approve, by an officer of the "
+         "bureau\n");
+  });
+}
+
 }  // namespace
 
 void add_past_cover_commands(CLI::App& policy_group, Context& context) {
   add_prepare(policy_group, context);
+  add_number_command(policy_group, context);
 
   auto* sign =
       policy_group.add_subcommand("approve", "Sign past cover, an end or opening balances");
@@ -211,7 +255,7 @@ void add_past_cover_commands(CLI::App& policy_group, Context& context) {
       "changing an entry needs --accept.\n\nExamples:\n"
       "  baolian policy approve balances.json --check\n  baolian policy approve past.json");
   const auto file =
-      add_required(*sign, "file", "written by baolian policy enrol-past, end or set-balances");
+      add_required(*sign, "file", "written by policy enrol-past, add-number, end or set-balances");
   const auto only_shows = add_switch(*sign, "--check", "only show it, and sign nothing");
   const auto accept = std::make_shared<std::optional<Hash>>();
   add_accept_option(*sign, *accept);

@@ -70,6 +70,8 @@ void EnrolOptions::add_to(CLI::App& command) {
   command.add_option("--premium-class", premium_class,
                      "id or name of a class; default the only one that fits the age, or adult");
   command.add_option("--holder", holder, "the employer or school that takes out the policies");
+  command.add_option("--family", family, "number of the family that shares a deductible");
+  command.add_option("--birth", birth, "day of birth of one person whose number has none");
   command.add_option("--product-version", product_version,
                      "of the product; default the newest that has the day of --from");
   command.add_flag("--skip-enrolled", skip_enrolled,
@@ -99,6 +101,9 @@ Result<void> EnrolOptions::read(const Context& context) {
   if (persons.empty()) {
     return fail(Errc::bad_argument, "name the persons with --person or --person-file");
   }
+  if (!birth.empty() && persons.size() > 1) {
+    return fail(Errc::bad_argument, "--birth is for one person; import a list of several");
+  }
   if (codes_file.empty()) return ok();
   TRY(codes_, read_codes(context, codes_file));
   std::set<std::string> enrolled;
@@ -122,6 +127,8 @@ v1::EnrolmentInput EnrolOptions::part(std::size_t first) const {
                          .attest = attest};
   for (std::size_t i = first; i < persons.size() && i < first + kPersonsOfCall; ++i) {
     v1::EnrolLineInput line{.person = v1::PersonInput{persons[i]}, .from = from, .to = to};
+    line.family = family;
+    if (!birth.empty()) line.birth = birth;
     if (!premium_class.empty()) line.premium_class = premium_class;
     const auto code = codes_.find(vault::normalize_person_id(persons[i]));
     if (code != codes_.end()) line.code = code->second;
@@ -131,6 +138,21 @@ v1::EnrolmentInput EnrolOptions::part(std::size_t first) const {
   if (again) out.choices.again = true;
   if (!consent_to.empty()) out.choices.consent_to = consent_to;
   return out;
+}
+
+void join_enrolled(json& out, json part) {
+  if (out.is_null()) {
+    out = std::move(part);
+    return;
+  }
+  out["attested"] = out.value("attested", false) && part.value("attested", false);
+  for (const char* list : {"policies", "consents", "lines"}) {
+    if (!part.contains(list)) continue;
+    for (json& item : part[list]) out[list].push_back(std::move(item));
+  }
+  for (const char* name : {"height", "certified_ms"}) out[name] = part[name];
+  out["skipped_enrolled"] =
+      number_at(out, "skipped_enrolled") + number_at(part, "skipped_enrolled");
 }
 
 void print_states(const json& lines) {
@@ -148,21 +170,6 @@ std::string request_of_part(const std::string& base, std::size_t part) {
   if (part == 0) return base;
   const std::string name = base + "/" + std::to_string(part);
   return crypto::sha256(as_bytes(name)).hex().substr(0, 2 * RequestId::kSize);
-}
-
-void join(json& out, json part) {
-  if (out.is_null()) {
-    out = std::move(part);
-    return;
-  }
-  out["attested"] = out.value("attested", false) && part.value("attested", false);
-  for (const char* list : {"policies", "consents", "lines"}) {
-    if (!part.contains(list)) continue;
-    for (json& item : part[list]) out[list].push_back(std::move(item));
-  }
-  for (const char* name : {"height", "certified_ms"}) out[name] = part[name];
-  out["skipped_enrolled"] =
-      number_at(out, "skipped_enrolled") + number_at(part, "skipped_enrolled");
 }
 
 Result<json> enrol(Context& context, EnrolOptions& options) {
@@ -188,7 +195,7 @@ Result<json> enrol(Context& context, EnrolOptions& options) {
       }
       return error;
     }
-    join(out, *std::move(answer));
+    join_enrolled(out, *std::move(answer));
     if (shows) {
       progress.show("enrolled", first + EnrolOptions::kPersonsOfCall, options.persons.size());
     }

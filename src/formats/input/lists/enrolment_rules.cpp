@@ -117,6 +117,11 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
      "缴费方式为空或不是现金、转账等方式；个人账户缴费请通过名单导入办理"},
     {"not_paid", "the amount is missing, zero or not that of the line's other amounts",
      "金额为空、为零或前后不一致"},
+    {"no_birth", "an enrolment under this document needs the day of birth",
+     "使用该证件投保须填写出生日期"},
+    {"wrong_family",
+     "the family number is rounded, belongs to another policyholder, or has 30 persons already",
+     "家庭号已被表格软件取整、已用于其他投保单位，或该家庭已满30人"},
     {"other", "", "本行内容有误"},
 }};
 

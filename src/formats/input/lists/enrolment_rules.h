@@ -59,6 +59,8 @@ enum class LineCode : std::uint8_t {
   note_in_name,
   not_in_money,
   not_paid,
+  no_birth,
+  wrong_family,
   other,  ///< its detail is the whole reason
 };
 std::string_view code_name(LineCode code);

@@ -13,8 +13,7 @@ namespace baolian::input {
 namespace {
 
 /// Says more than `reason`, the error of read_person_number(), if the cell shows the cause.
-std::string cause_of_wrong_number(std::string_view cell, const std::string& reason,
-                                  const std::vector<std::string>& systems) {
+std::string cause_of_wrong_number(std::string_view cell, const std::string& reason) {
   if (const auto visible = fhir::check_visible(cell, "the number"); !visible)
     return visible.error().context;
   const std::string text = normalized(cell);
@@ -22,13 +21,22 @@ std::string cause_of_wrong_number(std::string_view cell, const std::string& reas
     return "a spreadsheet took the number for an amount; give its column the format text and enter "
            "the number again";
   }
-  const bool is_other_document =
-      !text.empty() && text[0] >= 'A' && text[0] <= 'Z' && text.size() < kLongNumber;
-  const bool has_only_residents =
-      systems.size() == 1 && same_normalized(systems[0], "urn:oid:2.16.156.10011.1.3");
-  return is_other_document && has_only_residents
-             ? reason + "; this network takes resident numbers only"
-             : reason;
+  return reason;
+}
+
+std::optional<fhir::Document> document_in(std::string_view cell) {
+  switch (cell.empty() ? 0 : value_of_cell(cell)) {
+    case says::kHkMacaoPermit:
+      return fhir::Document::hk_macao_permit;
+    case says::kTaiwanPermit:
+      return fhir::Document::taiwan_permit;
+    case says::kBirthCertificate:
+      return fhir::Document::birth_certificate;
+    case says::kPassport:
+      return fhir::Document::passport;
+    default:
+      return std::nullopt;
+  }
 }
 
 std::string in_column(std::size_t column) { return "column " + column_letters(column); }
@@ -36,12 +44,14 @@ std::string in_column(std::size_t column) { return "column " + column_letters(co
 }  // namespace
 
 Result<fhir::PersonNumber> number_in_cell(std::string_view cell,
-                                          const std::vector<std::string>& systems, bool is_strict) {
+                                          const std::vector<std::string>& systems, bool is_strict,
+                                          std::optional<fhir::Document> document,
+                                          std::string_view country) {
   if (is_rounded(cell)) return fail(Errc::bad_argument, "a spreadsheet rounded it");
-  auto out = fhir::read_person_number(cell, systems);
+  auto out = fhir::read_document_number(cell, document, country, systems);
   if (out && (!is_strict || out->defect.empty())) return out;
   return fail(Errc::bad_argument,
-              cause_of_wrong_number(cell, out ? out->defect : out.error().context, systems));
+              cause_of_wrong_number(cell, out ? out->defect : out.error().context));
 }
 
 LineNote ListReader::read_number(ListRow& row) const {
@@ -51,7 +61,9 @@ LineNote ListReader::read_number(ListRow& row) const {
   const std::string number = vault::normalize_person_id(text);
   if (count_digits(number) == 0) return {LineCode::no_number};
   row.ends_in_zeros = fhir::has_resident_form(number) && number.ends_with("000");
-  auto person = number_in_cell(text, use_.systems, rules_->is_strict);
+  auto person =
+      number_in_cell(text, use_.systems, rules_->is_strict,
+                     document_in(cell(row, ListColumn::document)), cell(row, ListColumn::country));
   if (!person && row.ends_in_zeros) return {LineCode::rounded};
   if (!person) return {LineCode::wrong_number, person.error().context};
   row.birth = birth_day(*person);

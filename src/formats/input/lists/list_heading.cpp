@@ -126,6 +126,13 @@ ListHeading use_heading(Sheet& sheet, ListPurpose purpose) {
     const std::string_view meaning = meaning_of(column, purpose);
     std::vector<std::size_t> found =
         columns_with_meaning(out, column, rules_of(purpose), sheet.chosen());
+    // A guardian's number can have columns with the same headings.
+    if ((column == ListColumn::document || column == ListColumn::country) && found.size() > 1 &&
+        out.has(ListColumn::number)) {
+      const std::size_t number = out.of(ListColumn::number).front();
+      found = {std::ranges::min(
+          found, {}, [&](std::size_t i) { return std::max(i, number) - std::min(i, number); })};
+    }
     // The node compares a premium with the product's, so only a heading's unit stops it.
     const bool is_amount =
         column > ListColumn::liability ||

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "formats/fhir/money.h"
+#include "formats/input/table_cells.h"
 
 namespace baolian::input {
 namespace {
@@ -23,7 +24,8 @@ class LineReader {
   LineNote read() {
     for (const auto step :
          {&LineReader::read_last_day, &LineReader::read_birth, &LineReader::read_first_day,
-          &LineReader::read_class, &LineReader::read_guardian, &LineReader::read_payer}) {
+          &LineReader::read_class, &LineReader::read_guardian, &LineReader::read_payer,
+          &LineReader::read_family}) {
       if (LineNote note = (this->*step)()) return note;
     }
     return {};
@@ -48,7 +50,10 @@ class LineReader {
 
   LineNote read_birth() {
     const std::string_view text = cell(ListColumn::birth);
-    if (text.empty()) return {};
+    if (text.empty()) {
+      const bool is_needed = fhir::needs_birth_day(line_.person, options_.systems);
+      return {is_needed ? LineCode::no_birth : LineCode::none};
+    }
     if (birth_)
       return {fits_birthday(text, *birth_, options_.utc_offset_minutes) ? LineCode::none
                                                                         : LineCode::wrong_birth};
@@ -127,6 +132,14 @@ class LineReader {
     const bool is_own = line_.payer == line_.person;
     return terms.check_source(is_own ? PremiumSource::own_account : PremiumSource::lineal_account,
                               *class_);
+  }
+
+  LineNote read_family() {
+    const std::string_view text = cell(ListColumn::family);
+    if (text.empty() || (value_of_cell(text) & (says::kNothing | says::kNo)) != 0) return {};
+    if (is_rounded(text)) return {LineCode::wrong_family};
+    line_.family = text;
+    return {};
   }
 
   ListLine& line_;

@@ -36,6 +36,7 @@ struct ListLine {
   std::string guardian{};
   std::string payer{};                  ///< empty: the premium is paid in money
   std::optional<std::int32_t> birth{};  ///< only if the number has none
+  std::string family{};
   std::uint8_t premium_class = 0;
   std::uint32_t from_day = 0;
 

@@ -21,7 +21,8 @@ PurposeRules rules_of_enrolment(std::vector<ListColumn> reads,
 PurposeRules rules_of_import() {
   using enum ListColumn;
   PurposeRules out = rules_of_enrolment(
-      {birth, amount, premium_class, from, guardian, source, payer, county, to}, {"remark"});
+      {birth, amount, premium_class, from, guardian, source, payer, county, to, family},
+      {"remark"});
   out.reads_as.insert(
       out.reads_as.end(),
       {{"due", amount}, {"change_day", from}, {"leaving_day", to}, {"death_day", to}});
@@ -100,7 +101,7 @@ std::vector<ListColumn> columns_read_for(ListPurpose purpose) {
   using enum ListColumn;
   std::vector<ListColumn> out{number, name};
   for (const ListColumn column : rules_of(purpose).reads) out.push_back(column);
-  out.insert(out.end(), {change, status});
+  out.insert(out.end(), {change, status, document, country});
   return out;
 }
 

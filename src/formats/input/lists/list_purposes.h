@@ -25,16 +25,19 @@ enum class ListColumn : std::uint8_t {
   county,
   to,
   status,
+  document,
+  country,
+  family,
   liability,
   expense,
   paid,
   pre_existing,
 };
 /// As --columns takes them. Each is also a kind of heading in synonyms.txt.
-inline constexpr std::array<std::string_view, 17> kListColumnNames{
-    "number",   "name",      "birth",   "amount", "class",       "from",
-    "guardian", "source",    "payer",   "change", "county",      "to",
-    "status",   "liability", "expense", "paid",   "pre_existing"};
+inline constexpr std::array<std::string_view, 20> kListColumnNames{
+    "number",  "name",   "birth",     "amount",  "class", "from",        "guardian",
+    "source",  "payer",  "change",    "county",  "to",    "status",      "document",
+    "country", "family", "liability", "expense", "paid",  "pre_existing"};
 
 enum class ListPurpose : std::uint8_t {
   imports,
@@ -59,7 +62,7 @@ constexpr std::string_view purpose_name(ListPurpose purpose) {
 }
 
 struct PurposeRules {
-  /// Besides number, name, change and status.
+  /// Besides number, name, change, status, document and country.
   std::vector<ListColumn> reads{};
   /// Further kinds of headings that are read.
   std::vector<std::pair<std::string_view, ListColumn>> reads_as{};

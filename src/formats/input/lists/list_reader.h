@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "formats/fhir/persons/identity_documents.h"
 #include "formats/input/lists/enrolment_rules.h"
 #include "formats/input/lists/list_heading.h"
 #include "formats/input/lists/list_preview.h"
@@ -43,7 +44,9 @@ struct ListRow {
 
 /// The number in a cell. `is_strict`: as in PurposeRules. Returns: Errc::bad_argument.
 Result<fhir::PersonNumber> number_in_cell(std::string_view cell,
-                                          const std::vector<std::string>& systems, bool is_strict);
+                                          const std::vector<std::string>& systems, bool is_strict,
+                                          std::optional<fhir::Document> document = {},
+                                          std::string_view country = {});
 
 class ListReader {
  public:

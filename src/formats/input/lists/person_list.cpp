@@ -42,6 +42,7 @@ nlohmann::json request_line(const ListLine& line, const ListHeading& heading, st
                         {"from", contracts::civil_date_text(line.from_day)},
                         {"to", contracts::civil_date_text(to)}};
   if (!line.guardian.empty()) out["guardian"] = line.guardian;
+  if (!line.family.empty()) out["family"] = line.family;
   if (!line.payer.empty()) {
     out["payer"] = line.payer;
     out["premium_source"] = line.payer == line.person ? "own_account" : "lineal_account";

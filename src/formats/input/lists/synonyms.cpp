@@ -15,12 +15,27 @@ namespace baolian::input {
 namespace {
 
 /// In the order of their bits.
-constexpr std::array<std::string_view, 17> kValueKinds{
-    "joins",    "stays",   "nothing",     "leaves",
-    "quits",    "retires", "dies",        "yes",
-    "agreed",   "paid",    "no",          "not_agreed",
-    "not_paid", "money",   "own_account", "relative_account",
-    "total"};
+constexpr std::array<std::string_view, 21> kValueKinds{"joins",
+                                                       "stays",
+                                                       "nothing",
+                                                       "leaves",
+                                                       "quits",
+                                                       "retires",
+                                                       "dies",
+                                                       "yes",
+                                                       "agreed",
+                                                       "paid",
+                                                       "no",
+                                                       "not_agreed",
+                                                       "not_paid",
+                                                       "money",
+                                                       "own_account",
+                                                       "relative_account",
+                                                       "total",
+                                                       "hk_macao_permit",
+                                                       "taiwan_permit",
+                                                       "birth_certificate",
+                                                       "passport"};
 /// Two Chinese characters. Shorter words are also parts of others, as ADD of ADDRESS.
 constexpr std::size_t kSeveralCharacters = 6;
 

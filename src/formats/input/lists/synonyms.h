@@ -27,6 +27,10 @@ inline constexpr Says kMoney = 1U << 13;
 inline constexpr Says kOwnAccount = 1U << 14;
 inline constexpr Says kRelativeAccount = 1U << 15;
 inline constexpr Says kTotal = 1U << 16;
+inline constexpr Says kHkMacaoPermit = 1U << 17;
+inline constexpr Says kTaiwanPermit = 1U << 18;
+inline constexpr Says kBirthCertificate = 1U << 19;
+inline constexpr Says kPassport = 1U << 20;
 }  // namespace says
 
 /// Such as "number"; empty for an unknown heading. "身份证号（监护人）" is read as 监护人身份证号.

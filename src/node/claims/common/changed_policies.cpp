@@ -21,6 +21,7 @@ std::vector<PolicyId> changed_policies(const InstitutionId& insurer, const ledge
   std::vector<PolicyId> out;
   if (!is_event_of<contracts::Enrolled>(event, insurer) &&
       !is_event_of<contracts::PoliciesEnded>(event, insurer) &&
+      !is_event_of<contracts::BalancesSet>(event, insurer) &&
       !is_event_of<contracts::PremiumsAnswered>(event, insurer)) {
     return out;
   }
@@ -32,6 +33,8 @@ std::vector<PolicyId> changed_policies(const InstitutionId& insurer, const ledge
     for (const auto& line : ended->lines) out.push_back(line.policy);
   } else if (const auto paid = contracts::content_of<contracts::PoliciesPremium>(*operation)) {
     out = paid->policies;
+  } else if (const auto set = contracts::content_of<contracts::PoliciesSetBalances>(*operation)) {
+    for (const auto& line : set->lines) out.push_back(line.policy);
   }
   return out;
 }

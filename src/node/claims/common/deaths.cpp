@@ -7,6 +7,7 @@
 #include "contracts/operations.h"
 #include "node/claims/common/term_facts.h"
 #include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -18,12 +19,18 @@ namespace {
 /// The number of problem 15 for a death on the day of discharge. Each day later adds 1.
 constexpr std::int64_t kDiedAtDischarge = 2;
 
-/// The bureau's entry, else this insurer's old note.
+/// The bureau's entry, else this insurer's old note. Of several numbers, the newest one.
 Result<std::optional<DeathEntry>> known_entry(const Services& services, const std::string& person) {
-  const Salt key = death_key(services, person);
-  TRY(auto fetched, services.store.get(kDeaths, {DeathList::fetched, key}));
-  if (fetched) return fetched;
-  return services.store.get(kDeaths, {DeathList::noted, key});
+  std::optional<DeathEntry> out;
+  TRY(const auto numbers, numbers_of_person(services, person));
+  for (const DeathList list : {DeathList::fetched, DeathList::noted}) {
+    for (const std::string& number : numbers) {
+      TRY(auto entry, services.store.get(kDeaths, {list, death_key(services, number)}));
+      if (entry && (!out || entry->entered_at > out->entered_at)) out = std::move(entry);
+    }
+    if (out) break;
+  }
+  return out;
 }
 
 /// Policies of early releases have no row with their person. Their claims have one.
@@ -113,10 +120,9 @@ Result<bool> is_dead(const Services& services, const std::string& person, bool o
     const Result<Life> life = life_of(services, policy);
     return !life || life->death.has_value();
   };
-  return std::ranges::any_of(
-      services.pseudonyms.known(person).lasting(services.self), [&](const auto& subject) {
-        return ledger::find_row(state, contracts::keys::subject_policies(subject), has_record);
-      });
+  return std::ranges::any_of(subjects_of_insured(services, person), [&](const auto& subject) {
+    return ledger::find_row(state, contracts::keys::subject_policies(subject), has_record);
+  });
 }
 
 Result<void> note_stated_death(const Services& services, const ClaimId& claim,

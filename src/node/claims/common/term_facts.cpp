@@ -8,6 +8,7 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/signing.h"
+#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/persons/pseudonyms/policy_days.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
@@ -82,16 +83,11 @@ bool does_list_count(const Services& services, const PublicContents& contents, c
   return true;
 }
 
-Policies policies_of(const ledger::StateReader& state, const Person& person,
-                     const InstitutionId& insurer) {
-  Policies out;
-  for (const contracts::SubjectId& subject : person.lasting(insurer)) {
-    ledger::for_each_row(state, contracts::keys::subject_policies(subject), [&](const auto& row) {
-      const auto id = contracts::keys::last_id<PolicyId>(row.key);
-      if (const auto one = contracts::find_policy(state, id)) out.emplace_back(id, *one);
-    });
-  }
-  return out;
+/// At the insurer, also those under the person's other numbers.
+Policies policies_of(const Services& services, const Person& person, const InstitutionId& insurer) {
+  Subjects subjects = person.lasting(insurer);
+  if (insurer == services.self) subjects.append_range(subjects_of_insured(services, person.number));
+  return policies_under(services.state(), subjects);
 }
 
 /// With the policies that were enrolled by the time `until`. One that was ended since, and that a
@@ -106,7 +102,8 @@ Result<void> find_unbroken_cover(const Services& services, const CaseFile& file,
     return fail(Errc::timed_out,
                 "the key holders do not answer, so earlier policies are not known");
   }
-  Policies others = policies_of(services.state(), person, policy.insurer());
+  Policies others = policies_of(services, person, policy.insurer());
+  if (policy.insurer() != services.self) add_stated_policies(services, stated, others);
   std::erase_if(others, [&](const auto& one) { return one.second.enrolled_at > until; });
   for (auto& [id, other] : others) {
     other = claims::policy_as_of(services.state(), id, other, until);
@@ -145,8 +142,19 @@ Result<bool> does_enrolment_hold(const Services& services, const CaseFile& file,
     return fail(Errc::timed_out,
                 "the key holders do not answer, so earlier policies are not known");
   }
-  return std::ranges::any_of(policies_of(services.state(), person, policy.insurer()), fits,
-                             &Policies::value_type::second);
+  Policies all = policies_of(services, person, policy.insurer());
+  if (policy.insurer() == services.self)
+    return std::ranges::any_of(all, fits, &Policies::value_type::second);
+  add_stated_policies(services, stated.facts.grant->policies, all);
+  // An earlier policy can repeat a still older one, whose number only the insurer knows.
+  const auto may_fit = [&](const contracts::PolicyState& one) {
+    return fits(one) ||
+           (one.product == policy.product && one.from_day < policy.from_day &&
+            is_backdated(services, one) &&
+            stated.policy.enrolled_day <
+                contracts::civil_day(one.enrolled_at, services.genesis.utc_offset_minutes));
+  };
+  return std::ranges::any_of(all, may_fit, &Policies::value_type::second);
 }
 
 /// An answer of "no" favours the person, so it needs no proof.
@@ -218,7 +226,8 @@ void add_unbroken_cover(const ledger::StateReader& state, const contracts::Produ
                         const contracts::PolicyState& policy, const Person& person,
                         TermFacts& terms) {
   if (!product.policies.renewal_gap_days) return;
-  add_unbroken_cover(product, policy, policies_of(state, person, policy.insurer()), terms);
+  add_unbroken_cover(product, policy, policies_under(state, person.lasting(policy.insurer())),
+                     terms);
 }
 
 void add_unbroken_cover(const contracts::Product& product, const contracts::PolicyState& policy,
@@ -226,15 +235,16 @@ void add_unbroken_cover(const contracts::Product& product, const contracts::Poli
   constexpr std::size_t kEarlierMax = 128;
   const auto& gap = product.policies.renewal_gap_days;
   if (!gap) return;
-  std::map<std::pair<std::uint32_t, PolicyId>, std::uint32_t> last_days;  // by first day
+  // By first day. Of a policy and its repetition under another number, the older one comes last.
+  std::map<std::tuple<std::uint32_t, std::uint64_t, PolicyId>, std::uint32_t> last_days;
   for (const auto& [id, other] : others) {
     if (other.product == policy.product && other.phase == contracts::PolicyPhase::active) {
-      last_days[{other.from_day, id}] = other.to_day;
+      last_days[{other.from_day, ~other.enrolled_at.value, id}] = other.to_day;
     }
   }
   std::uint32_t day = policy.from_day;
   for (auto one = last_days.rbegin(); one != last_days.rend(); ++one) {
-    const auto& [first_day, id] = one->first;
+    const auto& [first_day, age, id] = one->first;
     if (first_day >= day || one->second + *gap + 1 < day) continue;
     terms.unbroken_from_day = day = first_day;
     terms.earlier_policies.push_back(id);

@@ -8,6 +8,7 @@
 
 #include "contracts/catalog/state.h"
 #include "node/claims/common/case_file.h"
+#include "node/persons/pseudonyms/person_policies.h"
 
 namespace baolian::node {
 
@@ -33,8 +34,6 @@ Result<contracts::TermFacts> public_terms(const Services& services, const Public
 /// pays counts as paid after its waiting period.
 contracts::TermFacts as_earlier_payer(const contracts::Product& product,
                                       contracts::TermFacts terms);
-
-using Policies = std::vector<std::pair<PolicyId, contracts::PolicyState>>;
 
 /// Follows the active policies of the product among `others`, which are the same person's.
 void add_unbroken_cover(const contracts::Product& product, const contracts::PolicyState& policy,

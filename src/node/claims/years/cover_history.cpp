@@ -10,8 +10,11 @@
 #include "contracts/operations.h"
 #include "crypto/pedersen.h"
 #include "node/claims/years/bill_terms.h"
+#include "node/claims/years/families.h"
 #include "node/claims/years/policy_years.h"
 #include "node/claims/years/recompute.h"
+#include "node/persons/pseudonyms/added_numbers.h"
+#include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -44,9 +47,11 @@ class HistoryReader {
 
   Result<claims::CoverHistory> read() {
     TRY(find_periods());
-    const Hash before = cover_fingerprint(services_, out_.periods);
     const Result<void> added = add_year();
-    if (cover_fingerprint(services_, out_.periods) != before) {
+    const auto has_changed = [&](const auto& one) {
+      return claims::total_of(state(), one.first) != one.second;
+    };
+    if (std::ranges::any_of(totals_, has_changed)) {
       return fail(Errc::busy, "the policy year has just changed; ask again");
     }
     if (!added) return added.error();
@@ -90,25 +95,56 @@ class HistoryReader {
     if (!person.has(file_.claim.subject)) {
       return fail(Errc::evidence_invalid, "the bill names another person than the policy");
     }
-    std::set<PolicyId> ids = {file_.claim.policy};
-    for (const contracts::SubjectId& subject : person.lasting(insurer)) {
-      ledger::for_each_row(
-          state(), contracts::keys::subject_policies(subject),
-          [&](const auto& row) { ids.insert(contracts::keys::last_id<PolicyId>(row.key)); });
-    }
-    for (const PolicyId& id : ids) {
-      const auto policy = contracts::find_policy(state(), id);
-      if (!policy || policy->product != file_.claim.product) continue;
-      out_.periods.push_back(claims::cover_period(state(), id, *policy));
+    Subjects subjects = person.lasting(insurer);
+    subjects.push_back(file_.claim.subject);
+    subjects.append_range(subjects_of_insured(services_, person.number));
+    own_ = policies_under(state(), subjects);
+    take_periods();
+    TRY(const auto family, policies_of_relatives(services_, year_));
+    for (const PolicyId& one : family) take_relative(one);
+    return ok();
+  }
+
+  void take_periods() {
+    for (const auto& [id, policy] : own_) {
+      if (policy.product == file_.claim.product && note_total(id))
+        out_.periods.push_back(claims::cover_period(state(), id, policy));
     }
     year_ = claims::year_at(out_.periods, file_.claim.policy, TimeMs{});
-    return ok();
+  }
+
+  void take_relative(const PolicyId& id) {
+    const auto policy = contracts::find_policy(state(), id);
+    if (policy && policy->product == file_.claim.product && note_total(id)) out_.family.insert(id);
+  }
+
+  /// Whether the policy is new.
+  bool note_total(const PolicyId& id) {
+    return totals_.emplace(id, claims::total_of(state(), id)).second;
+  }
+
+  /// Only the insurer knows relatives and added numbers, so the year's decisions name them.
+  void take_stated_policies() {
+    for (const AuditedDecision& one : out_.decisions) {
+      if (!one.stated.grant || !is_in_year(one.policy)) continue;
+      add_stated_policies(services_, one.stated.grant->policies, own_);
+      take_periods();
+      if (!one.bill.product->has_family_deductible()) continue;
+      for (const PolicyId& relative : one.stated.grant->family) take_relative(relative);
+    }
   }
 
   /// With the claims of other years on the same stays, which share deductibles of scope claim.
   Result<void> add_year() {
     TRY(add_claim(file_.id, file_.claim));
-    for (const PolicyId& policy : year_) TRY(add_policy(policy));
+    std::set<PolicyId> added;
+    while (!std::ranges::all_of(year_, [&](const auto& one) { return added.contains(one); })) {
+      for (const PolicyId& policy : year_) {
+        if (added.insert(policy).second) TRY(add_policy(policy));
+      }
+      take_stated_policies();
+    }
+    for (const PolicyId& policy : out_.family) TRY(add_policy(policy));
     std::set<EncounterId> stays;
     for (const auto& [id, claim] : claims_) stays.insert(claim.encounter);
     for (const EncounterId& stay : stays) {
@@ -256,7 +292,8 @@ class HistoryReader {
   }
 
   bool needs_order(const AuditedDecision& one) const {
-    return is_in_year(one.policy) && !one.bill.invoices.empty();
+    return (is_in_year(one.policy) || out_.family.contains(one.policy)) &&
+           !one.bill.invoices.empty();
   }
 
   /// A bill is opened only if the month that its hospital has reported does not tell its place.
@@ -329,6 +366,8 @@ class HistoryReader {
   const AuditSources& sources_;
   const CaseFile& file_;
   claims::CoverHistory out_;
+  Policies own_;
+  std::map<PolicyId, GroupElement> totals_;  ///< before their claims were read
   std::vector<PolicyId> year_;
   std::map<ClaimId, contracts::ClaimState> claims_;
   std::map<PolicyId, BillTerms> terms_;

@@ -119,6 +119,14 @@ Result<claims::StayPayout> granted_payout(const contracts::ClaimsDecide& content
                             .cancels_repayment = own.facts.cancels_repayment()};
 }
 
+bool is_cause_in_family(const Services& services, const PublicContents& contents,
+                        const contracts::ClaimState& claim, const contracts::DecisionCause& cause) {
+  if (cause.kind != contracts::CauseKind::year || !cause.id.is_zero()) return false;
+  const auto row = contracts::find_product(services.state(), claim.product, claim.product_version);
+  const auto product = contents.product(row ? row->content : Hash{});
+  return product && product->has_family_deductible();
+}
+
 Result<void> check_cause(const Services& services, const ClaimId& claim,
                          const contracts::DecisionCause& cause) {
   const auto own = contracts::find_claim(services.state(), claim);

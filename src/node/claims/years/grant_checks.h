@@ -5,6 +5,7 @@
 #include "contracts/claims/state.h"
 #include "ledger/storage/state_view.h"
 #include "node/claims/common/claim_messages.h"
+#include "node/claims/common/public_contents.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -26,6 +27,11 @@ struct Voiding {
 };
 /// The state forgets a voided decision, so this reads the claim's log.
 std::optional<Voiding> last_voiding(const Services& services, const ClaimId& claim);
+
+/// Under a family deductible the cause `year` names no claim, which could be a relative's. Only an
+/// audit checks it.
+bool is_cause_in_family(const Services& services, const PublicContents& contents,
+                        const contracts::ClaimState& claim, const contracts::DecisionCause& cause);
 
 /// Whether the chain has this cause `year` or `cover` for a lower grant. Returns: Errc::bad_amount.
 Result<void> check_cause(const Services& services, const ClaimId& claim,

@@ -134,6 +134,8 @@ std::optional<CauseKind> YearView::grant_cause(const ClaimId& claim) const {
 contracts::DecisionCause YearView::named_cause(const ClaimId& claim, CauseKind kind) const {
   if (const auto next = kind == CauseKind::cover ? end_of_run_off(*this, claim) : std::nullopt)
     return {CauseKind::cover, contracts::id_cast<Hash>(*next), 0};
+  // A hospital must not learn whose claims are a relative's.
+  if (kind == CauseKind::year && find(claim)->product->has_family_deductible()) return {kind};
   const TimeMs since = standing.at(claim).decided_at;
   contracts::DecisionCause decision = voided.cause;
   TimeMs decided_at = voided.at;
@@ -164,7 +166,7 @@ contracts::Decision YearView::without_hospital(const ClaimId& claim) const {
 
 Result<std::shared_ptr<const YearView>> OwedGrants::year_of(const PolicyId& policy) const {
   TRY(claims::CoverPeriods periods, cover_periods_of(services_, policy));
-  const Hash fingerprint = cover_fingerprint(services_, periods);
+  TRY(const Hash fingerprint, year_fingerprint(services_, periods, policy));
   const auto has_policy = [&](const auto& one) {
     return std::ranges::count(one->policies, policy) > 0;
   };
@@ -255,12 +257,19 @@ bool OwedGrants::awaits_correction(const claims::ClaimRows& rows) const {
 }
 
 Result<std::vector<ClaimId>> OwedGrants::candidates(const PolicyId& policy) const {
-  TRY(const auto year, year_of(policy));
+  TRY(const auto own, year_of(policy));
+  std::vector years = {own};
+  for (const PolicyId& relative : own->family) {
+    TRY(const auto year, year_of(relative));
+    if (!std::ranges::contains(years, year)) years.push_back(year);
+  }
   std::vector<ClaimId> out;
-  for (const YearBill& one : year->year.bills) {
-    if (one.decision.payable != one.decision.granted() || year->grant_cause(one.claim) ||
-        is_due_by_vote(services_, *year, one))
-      out.push_back(one.claim);
+  for (const auto& year : years) {
+    for (const YearBill& one : year->year.bills) {
+      if (one.decision.payable != one.decision.granted() || year->grant_cause(one.claim) ||
+          is_due_by_vote(services_, *year, one))
+        out.push_back(one.claim);
+    }
   }
   return out;
 }
@@ -285,6 +294,7 @@ bool has_year_changed(const Services& services, const YearView& year, const Poli
   const auto header = services.chain.header(computed);
   const auto& grant = decided.facts.grant;
   if (!header || !grant || grant->policies != year.policies) return true;
+  if (grant->family != year.family || year.family_decided_at > header->timestamp) return true;
   const auto& own = std::ranges::find(year.periods, policy, &claims::CoverPeriod::id)->policy;
   const auto is_changed = [&](const claims::CoverPeriod& one) {
     return one.changed_at() > header->timestamp &&

@@ -57,7 +57,8 @@ class OwedGrants {
   /// Whether a first decision should wait, because the program is about to decide a corrected bill
   /// of its year. True for a few seconds at most.
   bool awaits_correction(const claims::ClaimRows& rows) const;
-  /// The claims of the year for which something may be owed, the oldest bill first.
+  /// The claims of the year and of its relatives for which something may be owed, in each year
+  /// the oldest bill first.
   Result<std::vector<ClaimId>> candidates(const PolicyId& policy) const;
   /// Durable when it returns. Requires: the lock of the year.
   Result<std::vector<ClaimId>> request_recomputation(const PolicyId& policy) const;

@@ -7,6 +7,7 @@
 #include "crypto/hash.h"
 #include "node/claims/common/standing_decisions.h"
 #include "node/claims/years/bill_terms.h"
+#include "node/claims/years/families.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
@@ -178,6 +179,23 @@ Result<void> add_policy_to_year(const Services& services, const PublicContents& 
   return ok();
 }
 
+Result<void> add_relatives(const Services& services, const PublicContents& contents,
+                           OpenedYear& out) {
+  TRY(out.family, policies_of_relatives(services, out.policies));
+  if (out.family.empty()) return ok();
+  if (out.family.size() > contracts::kFamilyPoliciesMax)
+    return fail(Errc::limit_exceeded, "the family has more than 64 policies");
+  TRY(const BillTerms terms, class_terms_of(services, contents, out.policies.front()));
+  for (const PolicyId& policy : out.family) {
+    OpenedYear theirs;
+    TRY(theirs.year.opening, add_policy_bills(services, contents, policy, theirs));
+    out.year.family.append_range(contracts::family_expenses(terms.of_class(), theirs.year));
+    for (const auto& [claim, one] : theirs.standing)
+      out.family_decided_at = std::max(out.family_decided_at, one.decided_at);
+  }
+  return ok();
+}
+
 }  // namespace
 
 const contracts::YearBill* OpenedYear::find(const ClaimId& claim) const {
@@ -211,6 +229,17 @@ Hash cover_fingerprint(const Services& services, const claims::CoverPeriods& per
   return crypto::hash_in_domain("cover", {all});
 }
 
+Result<Hash> year_fingerprint(const Services& services, const claims::CoverPeriods& periods,
+                              const PolicyId& policy) {
+  Hash out = cover_fingerprint(services, periods);
+  TRY(const auto family, policies_of_relatives(services, claims::year_of(periods, policy)));
+  for (const PolicyId& one : family) {
+    const GroupElement total = claims::total_of(services.state(), one);
+    out = crypto::hash_in_domain("family", {out.view(), total.view()});
+  }
+  return out;
+}
+
 Result<std::vector<PolicyId>> policies_of_year(const Services& services, const PolicyId& policy) {
   TRY(claims::CoverPeriods periods, cover_periods_of(services, policy));
   return claims::year_of(std::move(periods), policy);
@@ -231,8 +260,8 @@ Result<std::optional<contracts::YearBill>> open_year_bill(const Services& servic
 Result<OpenedYear> open_policy_year(const Services& services, const PublicContents& contents,
                                     const PolicyId& policy) {
   TRY(const claims::CoverPeriods periods, cover_periods_of(services, policy));
-  return open_policy_year(services, contents, policy, periods,
-                          cover_fingerprint(services, periods));
+  TRY(const Hash fingerprint, year_fingerprint(services, periods, policy));
+  return open_policy_year(services, contents, policy, periods, fingerprint);
 }
 
 Result<OpenedYear> open_policy_year(const Services& services, const PublicContents& contents,
@@ -244,7 +273,9 @@ Result<OpenedYear> open_policy_year(const Services& services, const PublicConten
   if (out.policies.size() > kPoliciesMax)
     return fail(Errc::limit_exceeded, "the policy year has more than 64 policies");
   for (const PolicyId& one : out.policies) TRY(add_policy_to_year(services, contents, one, out));
-  if (cover_fingerprint(services, periods) != fingerprint) return year_has_changed();
+  TRY(add_relatives(services, contents, out));
+  TRY(const Hash now, year_fingerprint(services, periods, policy));
+  if (now != fingerprint) return year_has_changed();
   std::ranges::sort(out.year.bills, {}, &contracts::YearBill::order);
   TRY(out.replayed, contracts::replay(out.year));
   return out;

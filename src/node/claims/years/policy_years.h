@@ -14,6 +14,10 @@ Result<claims::CoverPeriods> cover_periods_of(const Services& services, const Po
 /// Changes with each payable decision under one of the policies, and with their days.
 Hash cover_fingerprint(const Services& services, const claims::CoverPeriods& periods);
 
+/// The same with what relatives have added to the policy's year.
+Result<Hash> year_fingerprint(const Services& services, const claims::CoverPeriods& periods,
+                              const PolicyId& policy);
+
 /// The person's policies that share deductibles and limits with this one, which is among them. They
 /// are ordered by their first days, and the first one names the year.
 Result<std::vector<PolicyId>> policies_of_year(const Services& services, const PolicyId& policy);
@@ -34,6 +38,8 @@ struct OpenedYear {
   contracts::PolicyYear year;
   contracts::YearReplay replayed;
   std::map<ClaimId, StandingDecision> standing;  ///< of each bill
+  std::vector<PolicyId> family;                  ///< from policies_of_relatives()
+  TimeMs family_decided_at;                      ///< their newest standing decision
 
   /// Null if the claim has no payout.
   const contracts::YearBill* find(const ClaimId& claim) const;
@@ -48,7 +54,7 @@ Result<std::optional<contracts::YearBill>> open_year_bill(const Services& servic
 /// if this node lacks a decision or a product.
 Result<OpenedYear> open_policy_year(const Services& services, const PublicContents& contents,
                                     const PolicyId& policy);
-/// The same for a caller that has read cover_periods_of() and cover_fingerprint().
+/// The same for a caller that has read cover_periods_of() and year_fingerprint().
 Result<OpenedYear> open_policy_year(const Services& services, const PublicContents& contents,
                                     const PolicyId& policy, const claims::CoverPeriods& periods,
                                     const Hash& fingerprint);

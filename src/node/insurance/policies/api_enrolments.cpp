@@ -9,6 +9,7 @@
 #include "crypto/base64.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/insurance/policies/enrolment.h"
+#include "node/insurance/policies/number_addition.h"
 #include "node/insurance/policies/policies_api.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
@@ -185,6 +186,9 @@ Result<v1::CheckPastCover::Out> check_past_cover(AttestationClient& client, cons
     lines.push_back({cover.forms.forms[i].kept.form.person,
                      contracts::civil_date_text(line.from_day),
                      contracts::civil_date_text(line.to_day)});
+    TRY(const auto old, repeated_person(services, cover.content, line,
+                                        cover.forms.forms[i].kept.form, in.repeated_base64));
+    if (old) persons.insert(*(lines.back().old_person = *old));
     persons.insert(cover.forms.forms[i].kept.form.person);
   }
   TRY(api::log_looks(services, call.member, "policy approve", persons));
@@ -207,7 +211,9 @@ Result<v1::SendPastCover::Out> send_past_cover(AttestationClient& client, const 
     return kept ? in_order_of_forms(shown(forms), content) : content;
   };
   if (!written) {
-    const api::EnrolmentRequest request{as_listed(enrolment), forms};
+    api::EnrolmentRequest request{as_listed(enrolment), forms};
+    TRY(request.is_repetition, repeats_policy(services, contracts::policy_id(enrolment.lines[0])));
+    if (request.is_repetition || in.repeated_base64) TRY(check_repetition(services, enrolment));
     TRY(const auto locked, client.lock_persons(api::subjects_of(services, request)));
     if (api::has_enrolled(services, request)) {
       return fail(
@@ -235,7 +241,7 @@ Result<v1::SendPastCover::Out> send_past_cover(AttestationClient& client, const 
   return out;
 }
 
-Result<v1::PreparePastCover::Out> prepare_past_cover(AttestationClient& client, const ApiCall& call,
+Result<v1::PreparePastCover::Out> prepare_past_cover(const ApiCall& call,
                                                      const v1::EnrolmentInput& in) {
   const Services& services = call.services;
   TRY(const RequestId id, api::request_id(call, call.body));
@@ -248,17 +254,7 @@ Result<v1::PreparePastCover::Out> prepare_past_cover(AttestationClient& client, 
   if (!api::has_past_cover(services, enrolment.content)) {
     return api::bad_body("no cover starts in the past: use baolian policy enrol");
   }
-  api::keep_enrolment(call, enrolment);
-  TRY(const Bytes sealed, client.seal_to_bureau(api::shown_enrolment(
-                              enrolment.content, enrolment.forms, enrolment.codes())));
-  return v1::PreparePastCover::Out{
-      .request_id = id,
-      .chain_id = services.chain.chain_id().hex(),
-      .institution = services.self,
-      .institution_name = institution_name(services.state(), services.self),
-      .persons = enrolment.content.lines.size(),
-      .content_base64 = crypto::base64_encode(encode(in_order_of_pseudonyms(enrolment.content))),
-      .forms_base64 = crypto::base64_encode(sealed)};
+  return api::prepare_for_officer(call, id, enrolment);
 }
 
 }  // namespace
@@ -266,7 +262,8 @@ Result<v1::PreparePastCover::Out> prepare_past_cover(AttestationClient& client, 
 std::vector<ApiRoute> AttestationApi::enrolment_routes() {
   return {
       v1::route<v1::ConfirmPolicies>(std::bind_front(confirm_policies, std::ref(client_))),
-      v1::route<v1::PreparePastCover>(std::bind_front(prepare_past_cover, std::ref(client_))),
+      v1::route<v1::PreparePastCover>(prepare_past_cover),
+      v1::route<v1::AddNumber>(add_number),
       v1::route<v1::CheckPastCover>(std::bind_front(check_past_cover, std::ref(client_))),
       v1::route<v1::SendPastCover>(std::bind_front(send_past_cover, std::ref(client_))),
   };

@@ -1,5 +1,7 @@
 #include "node/insurance/policies/class_change.h"
 
+#include <map>
+
 #include "claims/cover_years.h"
 #include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
@@ -85,30 +87,19 @@ Result<v1::EnrolmentInput> checked_successor(const ApiCall& call, const ClassCha
       return api::bad_body("the policy has no effective consent; see 'baolian policy confirm'");
     }
   }
-  // An account would be debited with a whole premium again, and the cover would wait for that.
-  const auto source = contracts::is_account(old.premium_source) ? contracts::PremiumSource::cash
-                                                                : old.premium_source;
-  if (!change.terms.allows(source)) {
+  if (!api::source_without_debit(services, old)) {
     return api::bad_body(
         "the product takes no direct payment, so a new class would debit a second premium; "
         "change the class at the renewal");
   }
-  v1::EnrolmentInput out{
-      .product = old.product.hex(),
-      .choices = {.version = old.product_version, .holder = row->holder, .again = true},
-      .level_max = static_cast<std::uint64_t>(old.consent.level_ceiling)};
-  for (const auto one : old.consent.purposes) out.purposes.emplace_back(enum_name(one));
-  for (const auto one : old.consent.classes) out.classes.emplace_back(enum_name(one));
+  v1::EnrolmentInput out = api::same_enrolment(services, old, *row);
   const auto expires = contracts::civil_day(old.consent.to, services.genesis.utc_offset_minutes);
   if (expires > change.from_day) out.choices.consent_to = contracts::civil_date_text(expires - 1);
   const auto period = claims::cover_period(services.state(), change.id, old);
-  out.lines.push_back({.person = v1::PersonInput{row->person},
-                       .premium_class = std::to_string(change.new_class),
-                       .from = contracts::civil_date_text(change.from_day),
-                       .to = contracts::civil_date_text(period.agreed_last_day),
-                       .premium_source = std::string(enum_name(source)),
-                       .county = row->county});
-  if (!row->guardian.empty()) out.lines.front().guardian = row->guardian;
+  v1::EnrolLineInput& line = out.lines.front();
+  line.premium_class = std::to_string(change.new_class);
+  line.from = contracts::civil_date_text(change.from_day);
+  line.to = contracts::civil_date_text(period.agreed_last_day);
   TRY(api::check_before_end(call, out));
   return out;
 }
@@ -192,8 +183,14 @@ Result<v1::ChangeClass::Out> change_class(const ApiCall& call, const v1::ChangeC
 Result<std::optional<v1::EnrolmentInput>> enrolment_after(const ApiCall& call,
                                                           const contracts::PoliciesEnd& end) {
   std::optional<v1::EnrolmentInput> out;
-  if (end.lines.size() != 1) return out;
-  const contracts::EndLine& line = end.lines.front();
+  // A policy ends with its repetitions, and continues under the added number.
+  std::map<PolicyId, contracts::EndLine> lines;
+  for (const contracts::EndLine& one : end.lines) {
+    TRY(const PolicyId original, original_policy(call.services, one.policy));
+    if (original != one.policy || !lines.contains(original)) lines.insert_or_assign(original, one);
+  }
+  if (lines.size() != 1) return out;
+  const contracts::EndLine& line = lines.begin()->second;
   TRY(const KeptForm kept, call.services.forms.find(line.evidence));
   const std::string& reference = kept.form.reference;
   const std::size_t at = reference.rfind(kNewClassMark);

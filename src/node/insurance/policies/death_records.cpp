@@ -9,6 +9,7 @@
 
 #include "claims/cover_years.h"
 #include "contracts/calendar.h"
+#include "contracts/parameters.h"
 #include "node/claims/common/deaths.h"
 #include "node/insurance/policies/policy_forms.h"
 #include "node/persons/pseudonyms/person_policies.h"
@@ -25,8 +26,6 @@ constexpr Call<DeathFileQuestion, DeathFileAnswer> kDeathFileCall{
 inline constexpr Table<Salt, Mark> kDeathStamps{232, "death_stamps", TableClass::permanent};
 /// At a bureau: the death_key() of the person, by a hash of a line that an officer has seen.
 inline constexpr Table<Salt, Salt> kShownDeaths{250, "shown_deaths", TableClass::permanent};
-
-using PoliciesOfPerson = std::vector<std::pair<PolicyId, contracts::PolicyState>>;
 
 contracts::PolicyDeathState death_row(const Services& services, const PolicyId& id) {
   return contracts::find_death(services.state(), id).value_or(contracts::PolicyDeathState{});
@@ -105,7 +104,7 @@ std::uint32_t last_day_before_death(const Services& services, const PolicyId& id
              : 0;
 }
 
-void add_lost_cover(const Services& services, const PoliciesOfPerson& of_person,
+void add_lost_cover(const Services& services, const Policies& of_person,
                     std::vector<v1::CoverDays>& out) {
   std::set<std::pair<ProductId, std::uint32_t>> covered;
   std::uint32_t died_on = 0;
@@ -203,6 +202,8 @@ Result<std::uint32_t> restored_last_day(const Services& services, const PolicyId
   std::uint32_t out = std::min(end->earlier_last_day, died_on.value_or(UINT32_MAX));
   TRY(const auto all, policies_of_same_person(services, id));
   for (const auto& [other_id, other] : all) {
+    if (other.from_day == policy.from_day && other.subject != policy.subject)
+      continue;  // the same policy under another number
     // The same operation restores a newer policy too.
     const auto its_end =
         other.enrolled_at > policy.enrolled_at ? death_row(services, other_id).end : std::nullopt;

@@ -13,6 +13,7 @@
 #include "node/insurance/policies/life_api.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/store/local_store.h"
 
 namespace baolian::node {
 

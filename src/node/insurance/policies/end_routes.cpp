@@ -246,6 +246,13 @@ Result<v1::EndPolicies::Out> write_end(const ApiCall& call, const RequestId& id,
                                        const EndRequest& end, const PolicyChoice& choice) {
   if (choice.policies.empty()) return end_answer(unwritten_change(choice));
   if (end.is_of_one_policy() && choice.policies.size() > 1) {
+    TRY(const PolicyId first, original_policy(call.services, choice.policies[0].id));
+    TRY(const PolicyId second, original_policy(call.services, choice.policies[1].id));
+    if (first == second) {
+      return api::bad_body(
+          "this policy has two numbers, so an officer of the bureau approves the person's form "
+          "(--form, --output)");
+    }
     return api::bad_body("a code or a key ends one policy; name it or its product");
   }
   const std::string reference =

@@ -10,6 +10,8 @@
 #include "contracts/policies/policies.h"
 #include "core/clock.h"
 #include "core/normalized_text.h"
+#include "crypto/base64.h"
+#include "formats/fhir/persons/identity_documents.h"
 #include "formats/input/sheet.h"
 #include "formats/input/table.h"
 #include "node/claims/common/co_insurers.h"
@@ -18,6 +20,7 @@
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/claims/insurer/cases/payout_checks.h"
 #include "node/claims/insurer/payments/payee.h"
+#include "node/claims/years/families.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/consents/consent_request.h"
@@ -76,7 +79,10 @@ class EnrolLineReader {
       return bad_body("'county' may have 128 bytes at most");
     }
     out.note = {LineCode::wrong_guardian};
-    if (!is_list_ || input::is_under_18(birth, today_)) TRY(take_guardian(item, out));
+    const bool is_child = input::is_under_18(birth, today_) || is_minor({row.person, {}}, {});
+    if (!is_list_ || is_child) TRY(take_guardian(item, out));
+    out.note = {LineCode::wrong_family};
+    TRY(take_family(item, out));
     out.note = {LineCode::wrong_source};
     TRY(out.line.premium_source, read_source(item));
     out.note = {LineCode::wrong_payer};
@@ -97,7 +103,9 @@ class EnrolLineReader {
     const std::optional<std::int32_t> own = input::birth_day(number);
     if (!item.birth) return own;
     const auto day = input::read_day(*item.birth);
-    if (day && own.value_or(*day) == *day) return std::optional(*day);
+    const bool fits = day && own.value_or(*day) == *day &&
+                      (own || !is_minor(number, {}) || input::is_under_18(*day, today_));
+    if (fits) return std::optional(*day);
     return bad_body("'birth' must be a date such as 1980-11-22 that fits the number");
   }
 
@@ -109,6 +117,17 @@ class EnrolLineReader {
     out.reference = guardian_reference(*guardian, out.reference);
     if (out.reference.size() <= ConsentForm::kReferenceBytesMax) return ok();
     return bad_body("'form' is too long beside the number of a guardian");
+  }
+
+  /// An employer's list can name families for another product.
+  Result<void> take_family(const v1::EnrolLineInput& item, Read& out) const {
+    if (normalized(item.family).empty()) return ok();
+    if (product_.has_families) {
+      out.own.family = family_key(services_, product_.id, out.line.to_day, item.family);
+    } else if (!is_list_) {
+      return bad_body("the product has no family deductible; leave out the family number");
+    }
+    return ok();
   }
 
   Result<PremiumSource> read_source(const v1::EnrolLineInput& item) const {
@@ -165,8 +184,9 @@ Subjects subjects_of_line(const Services& services, const EnrolmentRequest& requ
                           std::size_t i) {
   const auto& forms = request.forms.forms;
   Subjects out;
-  if (i < forms.size())
-    out = services.pseudonyms.known(forms[i].form.person).lasting(services.self);
+  // A policy under an added number is meant to have the days of the old one.
+  if (i < forms.size() && !request.is_repetition)
+    out = subjects_of_insured(services, forms[i].form.person);
   const contracts::SubjectId& own = request.content.lines[i].subject;
   if (std::ranges::count(out, own) == 0) out.push_back(own);
   return out;
@@ -258,6 +278,22 @@ Result<void> keep_age_of_year(const Services& services, const EarlierPolicies& e
   TRY(const auto before, services.store.get(kEnrolledPolicies, *earlier.renewed));
   if (before) row.age = before->age;
   return ok();
+}
+
+/// Employers number their families alike, so a number in use must be of the same policyholder.
+/// `joined`: how many earlier lines of the request each family has.
+Result<LineNote> check_new_line(const Services& services, const EnrolmentRequest::Line& line,
+                                std::map<Salt, std::size_t>& joined) {
+  if (!line.row.age && fhir::needs_birth_day(line.row.person, services.genesis.person_id_systems))
+    return LineNote{LineCode::no_birth};
+  if (!line.family) return LineNote();
+  TRY(const auto members, enrolled_in_family(services, *line.family));
+  bool fits = members.size() + joined[*line.family]++ < kFamilyMembersMax;
+  for (const PolicyId& member : members) {
+    TRY(const auto row, services.store.get(kEnrolledPolicies, member));
+    fits = fits && (!row || same_normalized(row->holder, line.row.holder));
+  }
+  return LineNote{fits ? LineCode::none : LineCode::wrong_family};
 }
 
 LineCode code_for_list(const EarlierPolicies& earlier, bool again) {
@@ -427,6 +463,7 @@ Result<EnrolledProduct> read_enrolled_product(const ApiCall& call, const v1::Enr
     terms.classes = content->classes();
     terms.minor_digits = content->minor_digits;
     out.has_classes = !content->policies.classes.empty();
+    out.has_families = content->has_family_deductible();
   }
   terms.sources = registered->premium_sources;
   terms.from_day = registered->from_day;
@@ -535,8 +572,14 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
   std::vector<contracts::EnrolLine> on_chain;
   std::vector<KeptForm> forms;
   std::vector<EnrolmentRequest::Line> lines;
+  std::map<Salt, std::size_t> families;
+  const auto refuse_line = [&](const auto& line, const LineNote& why) -> Result<void> {
+    if (!is_list) return bad_body("person " + std::to_string(line.place) + ": " + why.reason());
+    add_refusal(request, line.place, why);
+    return ok();
+  };
   for (std::size_t i = 0; i < request.lines.size(); ++i) {
-    const EnrolmentRequest::Line& line = request.lines[i];
+    EnrolmentRequest::Line& line = request.lines[i];
     const EarlierPolicies earlier = earlier_policies(services, request, i);
     if (earlier.has_died && !is_list && !again) {
       return bad_body("an officer has recorded the death of person " + std::to_string(line.place) +
@@ -548,8 +591,7 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
     if (is_list) code = code_for_list(earlier, request.is_new_policy_year || again);
     if (const LineNote note = check_continued_year(earlier, request, i);
         note && code == LineCode::none) {
-      if (!is_list) return bad_body("person " + std::to_string(line.place) + ": " + note.reason());
-      add_refusal(request, line.place, note);
+      TRY(refuse_line(line, note));
       continue;
     }
     if (code != LineCode::none && code != LineCode::already) {
@@ -562,11 +604,16 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
       if (is_first && earlier.until_the_end) request.policies_had.push_back(*earlier.until_the_end);
       continue;
     }
+    TRY(line.manual_review, mark_of_renewed(services, earlier));
+    TRY(keep_age_of_year(services, earlier, line.row));
+    TRY(const LineNote note, check_new_line(services, line, families));
+    if (note) {
+      TRY(refuse_line(line, note));
+      continue;
+    }
     on_chain.push_back(request.content.lines[i]);
     forms.push_back(request.forms.forms[i]);
     lines.push_back(line);
-    TRY(lines.back().manual_review, mark_of_renewed(services, earlier));
-    TRY(keep_age_of_year(services, earlier, lines.back().row));
   }
   if (!request.skipped.empty() && !is_list && !in.skip_enrolled) {
     return fail(Errc::already_exists,
@@ -605,8 +652,55 @@ void keep_enrolment(const ApiCall& call, EnrolmentRequest& request) {
       changes.put(kHeldPolicies, policy, *note);
     if (request.is_new_policy_year) changes.put(kNewPolicyYears, policy, {});
     if (!holder.empty()) changes.put(kPoliciesOfHolders, {key, policy}, {});
+    if (const auto& family = request.lines[i].family) put_family_member(*family, policy, changes);
+    if (const auto& old = request.lines[i].repeats)
+      put_repetition(call.services, *old, {policy, request.lines[i].row.person}, changes);
   }
   call.services.store.commit(std::move(changes));
+}
+
+Result<v1::PreparePastCover::Out> prepare_for_officer(const ApiCall& call, const RequestId& id,
+                                                      EnrolmentRequest& request) {
+  const Services& services = call.services;
+  keep_enrolment(call, request);
+  TRY(const Bytes sealed, call.node.attestation.seal_to_bureau(
+                              shown_enrolment(request.content, request.forms, request.codes())));
+  return v1::PreparePastCover::Out{
+      .request_id = id,
+      .chain_id = services.chain.chain_id().hex(),
+      .institution = services.self,
+      .institution_name = institution_name(services.state(), services.self),
+      .persons = request.content.lines.size(),
+      .content_base64 = crypto::base64_encode(encode(in_order_of_pseudonyms(request.content))),
+      .forms_base64 = crypto::base64_encode(sealed)};
+}
+
+std::optional<PremiumSource> source_without_debit(const Services& services,
+                                                  const contracts::PolicyState& old) {
+  if (!contracts::is_account(old.premium_source)) return old.premium_source;
+  const auto product = contracts::find_product(services.state(), old.product, old.product_version);
+  if (product && std::ranges::contains(product->premium_sources, PremiumSource::cash))
+    return PremiumSource::cash;
+  return std::nullopt;
+}
+
+v1::EnrolmentInput same_enrolment(const Services& services, const contracts::PolicyState& old,
+                                  const EnrolledPolicy& row) {
+  v1::EnrolmentInput out{
+      .product = old.product.hex(),
+      .choices = {.version = old.product_version, .holder = row.holder, .again = true},
+      .level_max = static_cast<std::uint64_t>(old.consent.level_ceiling)};
+  for (const auto one : old.consent.purposes) out.purposes.emplace_back(enum_name(one));
+  for (const auto one : old.consent.classes) out.classes.emplace_back(enum_name(one));
+  out.lines.push_back(
+      {.person = v1::PersonInput{row.person},
+       .premium_class = std::to_string(old.premium_class),
+       .from = contracts::civil_date_text(old.from_day),
+       .to = contracts::civil_date_text(old.to_day),
+       .premium_source = std::string(enum_name(*source_without_debit(services, old))),
+       .county = row.county});
+  if (!row.guardian.empty()) out.lines.front().guardian = row.guardian;
+  return out;
 }
 
 Result<v1::Enrol::Out> enrol_list_part(const ApiCall& call, const v1::EnrolmentInput& in,

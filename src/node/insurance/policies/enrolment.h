@@ -8,6 +8,7 @@
 
 #include "formats/input/lists/enrolment_rules.h"
 #include "node/insurance/policies/enrolment_api.h"
+#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/enrolled_policies.h"
@@ -20,6 +21,7 @@ struct EnrolledProduct {
   std::uint32_t version = 0;
   std::optional<input::EnrolmentTerms> terms{};  ///< nullopt: this institution has no such version
   bool has_classes = false;                      ///< its own, not adult and minor
+  bool has_families = false;
 };
 /// Reads "product" and "version". Returns: Errc::not_found if `must_exist` and it has no terms.
 Result<EnrolledProduct> read_enrolled_product(const ApiCall& call, const v1::EnrolmentInput& in,
@@ -31,12 +33,15 @@ struct EnrolmentRequest {
     std::string code{};
     EnrolledPolicy row{};
     std::optional<StaffNote> manual_review{};  ///< of the policy that it renews
+    std::optional<Salt> family{};
+    std::optional<NumberedPolicy> repeats{};
   };
   // One item for each person, in the same order.
   contracts::PoliciesEnrol content;
   KeptForms forms;
   std::vector<Line> lines{};
 
+  bool is_repetition = false;  ///< under an added number
   bool is_new_policy_year = false;
   std::vector<v1::RefusedPerson> refused{};
   std::vector<std::uint64_t> skipped{};  ///< places
@@ -64,6 +69,17 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
                                 bool is_list, EnrolmentRequest& request);
 /// Stores the forms and the rows of the policies, durably. Call it before they are sent.
 void keep_enrolment(const ApiCall& call, EnrolmentRequest& request);
+/// Keeps it, and seals its forms to the bureau.
+Result<v1::PreparePastCover::Out> prepare_for_officer(const ApiCall& call, const RequestId& id,
+                                                      EnrolmentRequest& request);
+
+/// The source for a second policy of the same year. An account would be debited with a whole
+/// premium again, and the cover would wait for that. nullopt: the product has no other source.
+std::optional<contracts::PremiumSource> source_without_debit(const Services& services,
+                                                             const contracts::PolicyState& old);
+/// The enrolment of this policy once more. Requires: source_without_debit() has a value.
+v1::EnrolmentInput same_enrolment(const Services& services, const contracts::PolicyState& old,
+                                  const EnrolledPolicy& row);
 
 /// The answer of POST /v1/policies to a body with "refuse_lines".
 /// `lines_text`: the JSON of its lines, from which all releases derive the same request id.

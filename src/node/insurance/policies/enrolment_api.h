@@ -19,6 +19,7 @@ struct EnrolLineInput {
   std::optional<std::string> payer = {};
   std::string county = {};
   std::optional<std::string> birth = {};
+  std::string family = {};
 
   FIELDS(EnrolLineInput){
       INPUT(person, "the insured person"),
@@ -33,6 +34,7 @@ struct EnrolLineInput {
       INPUT(payer, "number of the person whose account pays"),
       INPUT(county, "for statistics; 128 bytes at most"),
       INPUT(birth, "day of birth, if the number has none"),
+      INPUT(family, "number of the family that shares a deductible; it never changes"),
   };
 };
 
@@ -113,7 +115,24 @@ struct PreparePastCover {
       (std::string, institution_name, "its name"),
       (std::uint64_t, persons, "how many it enrols"),
       (std::string, content_base64, "the prepared operation"),
-      (std::string, forms_base64, "its forms, sealed to the bureau"));
+      (std::string, forms_base64, "its forms, sealed to the bureau"),
+      (Omitted<std::string>, repeated_base64, "for an added number: the old one, sealed too"));
+};
+
+struct AddNumber {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/policies/numbers",
+      /// Each part is signed and sent like cover in the past. The old policies stay in force. A new
+      /// one shares the year of its old one, needs its own consent, and earns no premium.
+      .summary = "Prepares the repetition of a person's policies under a new number.",
+      .roles = {Role::claims_adjuster, Role::data_officer},
+      .retry = Retry::by_operation,
+  };
+  RECORD(In,
+      (PersonInput, person, "the number under which the person is insured", .is_required = true),
+      (PersonInput, new_person, "the new number", .is_required = true));
+  RECORD(Out, (std::vector<PreparePastCover::Out>, parts, "one for each policy"));
 };
 
 }  // namespace baolian::node::v1

@@ -13,6 +13,7 @@
 #include "node/claims/common/claim_index.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/persons/consents/consent_request.h"
+#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -40,7 +41,7 @@ Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services,
     add(id);
   } else {
     TRY(const std::string number, v1::number_of(services, *line.person));
-    for (const auto& subject : services.pseudonyms.known(number).lasting(services.self)) {
+    for (const auto& subject : subjects_of_insured(services, number)) {
       ledger::for_each_row(
           services.state(), contracts::keys::subject_policies(subject),
           [&](const ledger::KeyValue& row) { add(contracts::keys::last_id<PolicyId>(row.key)); });
@@ -49,6 +50,28 @@ Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services,
   if (out.empty()) return fail(Errc::not_found, "this insurer has no such policy");
   std::ranges::sort(out, {}, [](const ChosenPolicy& one) { return one.state.enrolled_at; });
   return out;
+}
+
+/// An end concerns a policy with its repetitions under added numbers. Premiums and opening balances
+/// concern only the original.
+Result<void> choose_repetitions(const Services& services, bool is_end,
+                                std::vector<ChosenPolicy>& named) {
+  std::set<PolicyId> originals;
+  for (const ChosenPolicy& one : named) {
+    TRY(const PolicyId original, original_policy(services, one.id));
+    originals.insert(original);
+  }
+  TRY(const auto all, policies_of_same_person(services, named.back().id));
+  for (const auto& [id, policy] : all) {
+    TRY(const PolicyId original, original_policy(services, id));
+    if (!originals.contains(original)) continue;
+    if (!is_end && id != original) {
+      std::erase_if(named, [&](const ChosenPolicy& one) { return one.id == id; });
+    } else if (!std::ranges::contains(named, id, &ChosenPolicy::id)) {
+      named.push_back({0, id, policy});
+    }
+  }
+  return ok();
 }
 
 /// Policies of the same persons that go on after the new last day, such as a renewal.
@@ -160,6 +183,7 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, const PolicySelection&
       all.clear();
       for (const auto& [id, policy] : same) all.push_back({0, id, policy});
     }
+    TRY(choose_repetitions(call.services, takes_several, all));
     const auto is_outside = [&](const ChosenPolicy& one) {
       return one.state.from_day > begins_by || one.state.to_day < lasts_until;
     };

@@ -168,6 +168,7 @@ Result<void> add_replayed_year(const ApiCall& call, const PolicyId& id, v1::Show
                        .limit_used_fen = replayed.sums.total_paid};
   for (const contracts::YearBill& one : opened->year.bills)
     year.set_off_fen += one.decision.set_off();
+  if (!opened->family.empty()) year.family = opened->family;
   out.year = std::move(year);
   out.accumulators.emplace();
   for (const auto& one : replayed.sums.values) out.accumulators->push_back({one.id, one.amount});

@@ -117,6 +117,7 @@ struct ListPolicies {
 
 RECORD(YearAmounts,
     (std::vector<PolicyId>, policies, "that share deductibles and limits, the earliest first"),
+    (Omitted<std::vector<PolicyId>>, family, "of relatives whose bills share a deductible"),
     (std::uint64_t, granted_fen, "what the terms give for the year's decided bills"),
     (std::uint64_t, paid_fen, "for these bills, less what came back"),
     (std::uint64_t, unpaid_fen, "decided, but the bank has not paid it"),
@@ -179,7 +180,8 @@ struct SetPayee {
 RECORD(ShownCover,
     (std::string, person, "the person's number"),
     (std::string, from, "first day of cover"),
-    (std::string, to, "last one"));
+    (std::string, to, "last one"),
+    (Omitted<std::string>, old_person, "the number of the policy that it repeats"));
 
 RECORD(OpeningSum,
     (std::uint64_t, id, "of the accumulator"),
@@ -276,7 +278,8 @@ struct CheckPastCover {
   RECORD(In,
       (InstitutionId, institution, "the insurer", .is_required = true),
       (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
-      (std::optional<std::string>, forms_base64, "its sealed forms", .is_required = true));
+      (std::optional<std::string>, forms_base64, "its sealed forms", .is_required = true),
+      (std::optional<std::string>, repeated_base64, "if the file has it"));
   RECORD(Out,
       (std::string, institution_name, "of the insurer"),
       (ProductId, product, "its id"),
@@ -295,6 +298,7 @@ struct SendPastCover {
   RECORD(In,
       (std::optional<std::string>, content_base64, "the prepared operation", .is_required = true),
       (std::optional<std::string>, forms_base64, "its sealed forms", .is_required = true),
+      (std::optional<std::string>, repeated_base64, "if the file has it"),
       (std::optional<std::string>, cosignature, "the officer's; hexadecimal"));
   RECORD(Out,
       (Inline<WriteReceipt>, written, ""),

@@ -8,6 +8,7 @@
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
+#include "formats/fhir/persons/identity_documents.h"
 
 namespace baolian::node::r4 {
 namespace {
@@ -67,12 +68,9 @@ json patient(const contracts::SubjectId& subject) {
 }
 
 json patient(const Services& services, const std::string& number) {
-  json out = {{"type", "Patient"}, {"identifier", {{"value", number}}}};
-  for (const std::string& system : services.genesis.person_id_systems) {
-    if (!fhir::read_person_number(number, std::vector{system})) continue;
-    out["identifier"]["system"] = system;
-    break;
-  }
+  const auto person = fhir::identifier_of(number, services.genesis.person_id_systems);
+  json out = {{"type", "Patient"}, {"identifier", {{"value", person.value}}}};
+  if (!person.system.empty()) out["identifier"]["system"] = person.system;
   return out;
 }
 

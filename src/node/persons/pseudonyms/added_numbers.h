@@ -18,4 +18,21 @@ inline Result<bool> repeats_policy(const Services& services, const PolicyId& pol
   return repeated.has_value();
 }
 
+/// The policy that it repeats, or else itself.
+Result<PolicyId> original_policy(const Services& services, const PolicyId& policy);
+
+struct NumberedPolicy {
+  PolicyId policy;
+  std::string number;
+};
+/// The numbers are one person's as soon as the added policy is on the chain.
+void put_repetition(const Services& services, const NumberedPolicy& old,
+                    const NumberedPolicy& added, Changes& changes);
+/// This number first, then the others that this insurer has joined to it. All are normalized.
+Result<std::vector<std::string>> numbers_of_person(const Services& services,
+                                                   std::string_view number);
+/// This insurer's pseudonyms of all these numbers. Asks no evaluator.
+std::vector<contracts::SubjectId> subjects_of_insured(const Services& services,
+                                                      std::string_view number);
+
 }  // namespace baolian::node

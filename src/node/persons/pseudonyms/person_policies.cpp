@@ -3,33 +3,60 @@
 #include <algorithm>
 #include <set>
 
+#include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
-#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/runtime/store/enrolled_policies.h"
 
 namespace baolian::node {
+namespace {
 
-Result<std::vector<std::pair<PolicyId, contracts::PolicyState>>> policies_of_same_person(
-    const Services& services, const PolicyId& id) {
-  std::vector<std::pair<PolicyId, contracts::PolicyState>> out;
+void add_policy_once(const ledger::StateReader& state, const PolicyId& id, Policies& out) {
+  if (std::ranges::contains(out, id, &Policies::value_type::first)) return;
+  if (const auto policy = contracts::find_policy(state, id)) out.emplace_back(id, *policy);
+}
+
+void sort_by_enrolment(Policies& policies) {
+  std::ranges::sort(policies, {},
+                    [](const auto& one) { return std::pair(one.second.enrolled_at, one.first); });
+}
+
+}  // namespace
+
+Policies policies_under(const ledger::StateReader& state,
+                        const std::vector<contracts::SubjectId>& subjects) {
+  Policies out;
+  for (const contracts::SubjectId& subject : std::set(subjects.begin(), subjects.end())) {
+    ledger::for_each_row(state, contracts::keys::subject_policies(subject), [&](const auto& row) {
+      add_policy_once(state, contracts::keys::last_id<PolicyId>(row.key), out);
+    });
+  }
+  sort_by_enrolment(out);
+  return out;
+}
+
+bool is_backdated(const Services& services, const contracts::PolicyState& policy) {
+  return policy.from_day <
+         contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes);
+}
+
+void add_stated_policies(const Services& services, const std::vector<PolicyId>& stated,
+                         Policies& own) {
+  Policies all = own;
+  for (const PolicyId& id : stated) add_policy_once(services.state(), id, all);
+  if (std::ranges::any_of(all, [&](const auto& one) { return is_backdated(services, one.second); }))
+    own = std::move(all);
+}
+
+Result<Policies> policies_of_same_person(const Services& services, const PolicyId& id) {
   const auto named = contracts::find_policy(services.state(), id);
-  if (!named) return out;
+  if (!named) return Policies();
   TRY(const auto enrolled, services.store.get(kEnrolledPolicies, id));
-  Subjects subjects;
-  if (enrolled) subjects = services.pseudonyms.known(enrolled->person).lasting(services.self);
-  if (std::ranges::count(subjects, named->subject) == 0) subjects.push_back(named->subject);
-  std::set<PolicyId> ids = {id};
-  for (const contracts::SubjectId& subject : subjects) {
-    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject),
-                         [&](const ledger::KeyValue& row) {
-                           ids.insert(contracts::keys::last_id<PolicyId>(row.key));
-                         });
-  }
-  for (const PolicyId& one : ids) {
-    const auto policy = contracts::find_policy(services.state(), one);
-    if (policy) out.emplace_back(one, *policy);
-  }
-  std::ranges::sort(out, {}, [](const auto& one) { return one.second.enrolled_at; });
+  std::vector<contracts::SubjectId> subjects = {named->subject};
+  if (enrolled) subjects.append_range(subjects_of_insured(services, enrolled->person));
+  Policies out = policies_under(services.state(), subjects);
+  add_policy_once(services.state(), id, out);
+  sort_by_enrolment(out);
   return out;
 }
 

@@ -669,8 +669,10 @@ Result<TimeMs> DecisionCountersigner::admit(const contracts::ClaimState& claim,
   if (content.settlement && claim.reporter == services_.self) {
     TRY(const claims::StayPayout payout, proposed_payout(content, file));
     const auto& grant = file.settlement->facts.grant;
-    TRY(is_brief, stays_.admit(claim.encounter, payout, content.number, now,
-                               grant ? grant->cause : contracts::DecisionCause{}));
+    std::optional cause = grant ? grant->cause : contracts::DecisionCause{};
+    if (contents_ != nullptr && is_cause_in_family(services_, *contents_, claim, *cause))
+      cause.reset();
+    TRY(is_brief, stays_.admit(claim.encounter, payout, content.number, now, cause));
   } else if (content.settlement) {
     TRY(check_in_place_of_hospital(services_, content, file));
   }

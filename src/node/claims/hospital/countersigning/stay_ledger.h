@@ -51,9 +51,11 @@ class StayLedger {
 
   /// Checks a decision that this node is about to countersign. Returns whether a receipt must
   /// wait for it: the signature must then end kCounterSignatureMs after `now`. Returns: the errors
-  /// of PatientAccount::check(), check_cause() and read_stay_money().
+  /// of PatientAccount::check(), check_cause() and read_stay_money(). Without `cause`, a grant may
+  /// fall unchecked.
   Result<bool> admit(const EncounterId& stay, const claims::StayPayout& payout,
-                     std::uint16_t number, TimeMs now, const contracts::DecisionCause& cause = {});
+                     std::uint16_t number, TimeMs now,
+                     const std::optional<contracts::DecisionCause>& cause);
 
   /// Stops this node's countersignatures for the stay, and waits until each one that it has given
   /// has reached the chain or has expired. Takes at most five seconds.

@@ -7,6 +7,7 @@
 #include "claims/kept_parts.h"
 #include "contracts/events.h"
 #include "node/claims/common/changed_policies.h"
+#include "node/claims/years/families.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
@@ -134,6 +135,9 @@ Next ClaimAgent::follow_cover(const PolicyId& policy) {
   const auto periods = cover_periods_of(services_, policy);
   if (!periods) return Next::retry(periods.error().context, services_.clock() + kUnreadablePauseMs);
   for (const claims::CoverPeriod& one : *periods) enqueue_claims_of(one.id);
+  const auto family = policies_of_relatives(services_, claims::year_of(*periods, policy));
+  if (!family) return Next::retry(family.error().context, services_.clock() + kUnreadablePauseMs);
+  for (const PolicyId& one : *family) enqueue_claims_of(one);
   return Next::done();
 }
 

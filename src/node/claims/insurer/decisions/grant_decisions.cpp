@@ -7,6 +7,7 @@
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/standing_decisions.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
+#include "node/claims/years/families.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -65,10 +66,12 @@ bool changes_nothing(const DecisionFile& standing, const CaseFile& file,
 
 }  // namespace
 
-/// The person's first policy of the product. It stays the same when years are joined.
+/// The person's first policy of the product. It stays the same when years are joined. Relatives
+/// have one key, because each one's decision builds on those of the others.
 Result<PolicyId> ClaimAdjudicator::lock_key(const PolicyId& policy) const {
   TRY(const claims::CoverPeriods periods, cover_periods_of(services_, policy));
-  return periods.front().id;
+  TRY(const auto family, family_of_year(services_, claims::year_of(periods, policy)));
+  return family ? PolicyId::from(family->view()) : periods.front().id;
 }
 
 Result<std::shared_ptr<const YearView>> ClaimAdjudicator::whole_year(const PolicyId& policy) const {
@@ -317,6 +320,7 @@ Result<Accumulators> ClaimAdjudicator::open_year(Draft& draft) const {
     grant->cause = cause_of_case(services_, file, *year);
   }
   grant->policies = year->policies;
+  grant->family = year->family;
   grant->has_other_cover = claims::has_other_cover(year->periods, id, grant->order.discharged_day);
   grant->is_wrong_person =
       file.terms && file.terms->is_wrong_person && file.encounter.invoices.empty();

@@ -17,6 +17,8 @@
 #include "node/claims/insurer/desk/claims_api.h"
 #include "node/claims/insurer/payments/decision_json.h"
 #include "node/persons/correspondence/corrected_cases.h"
+#include "node/persons/pseudonyms/added_numbers.h"
+#include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
@@ -199,12 +201,10 @@ Result<ClaimSet> found_by_policies(const Services& services, const std::vector<H
 Result<ClaimSet> found_by_person(const Services& services, const std::string& number) {
   std::vector<Hash> policies;
   TRY(const Person person, services.pseudonyms.find(number));
-  for (const contracts::SubjectId& subject : person.lasting()) {
-    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject),
-                         [&](const ledger::KeyValue& row) {
-                           policies.push_back(contracts::keys::last_id<Hash>(row.key));
-                         });
-  }
+  Subjects subjects = person.lasting();
+  subjects.append_range(subjects_of_insured(services, number));
+  for (const auto& one : policies_under(services.state(), subjects))
+    policies.push_back(id_cast<Hash>(one.first));
   TRY(ClaimSet out, found_by_policies(services, policies));
   // A node may have the key for patients without that of each insurer.
   TRY(const RecordsOfVisits found, records_of_visits(services, person));

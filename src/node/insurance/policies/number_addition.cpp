@@ -1,0 +1,144 @@
+#include "node/insurance/policies/number_addition.h"
+
+#include <algorithm>
+
+#include "contracts/parameters.h"
+#include "contracts/policies/policies.h"
+#include "crypto/base64.h"
+#include "crypto/hash.h"
+#include "crypto/sealed_box.h"
+#include "node/insurance/policies/policy_forms.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/persons/pseudonyms/added_numbers.h"
+#include "node/persons/pseudonyms/person_policies.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+
+namespace baolian::node {
+namespace {
+
+/// In the form of the new policy, before the id of the old one.
+constexpr std::string_view kRepeatsMark = "repeats policy ";
+
+bool repeats_terms(const Services& services, const PolicyId& id,
+                   const contracts::PoliciesEnrol& content, const contracts::EnrolLine& line) {
+  const auto old = contracts::find_policy(services.state(), id);
+  return old && old->phase == contracts::PolicyPhase::active && old->product == content.product &&
+         old->product_version == content.product_version &&
+         old->premium_class == line.premium_class && old->from_day == line.from_day &&
+         old->to_day == line.to_day;
+}
+
+/// The person's policies whose bills can still be filed, and that the new number lacks.
+Result<Policies> policies_to_repeat(const Services& services, const std::string& old,
+                                    const std::string& added) {
+  TRY(const auto numbers, numbers_of_person(services, old));
+  const bool is_joined = std::ranges::contains(numbers, added);
+  TRY(const Person person, services.pseudonyms.find(added, {.audience = services.self}));
+  const Policies own = policies_under(services.state(), person.lasting(services.self));
+  const std::uint64_t shortest =
+      contracts::parameter(services.epoch(), contracts::ParameterId::cover_days_min);
+  Policies out;
+  for (const auto& [id, policy] :
+       policies_under(services.state(), subjects_of_insured(services, old))) {
+    TRY(const bool is_repetition, repeats_policy(services, id));
+    if (is_repetition || policy.phase != contracts::PolicyPhase::active ||
+        policy.to_day + api::kConsentDaysAfterCover < api::civil_today(services) ||
+        policy.to_day + 1 < policy.from_day + shortest) {
+      continue;
+    }
+    const auto is_in_the_way = [&](const auto& one) {
+      return one.second.product == policy.product && one.second.holds_its_days() &&
+             (!is_joined || one.second.from_day == policy.from_day);
+    };
+    if (std::ranges::none_of(own, is_in_the_way)) {
+      out.emplace_back(id, policy);
+    } else if (!is_joined) {
+      return api::bad_body("the new number has its own policy of this product");
+    }
+  }
+  if (!out.empty()) return out;
+  if (is_joined) return api::bad_body("the person's policies have this number already");
+  return fail(Errc::not_found, "the old number has no policy here whose bills can still be filed");
+}
+
+Result<api::EnrolmentRequest> read_repetition(const ApiCall& call, const PolicyId& id,
+                                              const contracts::PolicyState& old,
+                                              const std::string& number) {
+  const Services& services = call.services;
+  TRY(const auto row, services.store.get(kEnrolledPolicies, id));
+  if (!row) return fail(Errc::not_found, "the form of a policy is not kept here");
+  if (!api::source_without_debit(services, old)) {
+    return api::bad_body(
+        "a new number would debit a second premium, because the product has no direct payment");
+  }
+  v1::EnrolmentInput in = api::same_enrolment(services, old, *row);
+  v1::EnrolLineInput& line = in.lines.front();
+  line.person = v1::PersonInput{number};
+  line.form = std::string(kRepeatsMark) + id.hex();
+  if (!api::read_guardian(services, row->guardian, number)) line.guardian.reset();  // of age now
+  TRY(api::EnrolmentRequest out, api::read_enrolment(call, in, /*is_list=*/false));
+  api::EnrolmentRequest::Line& own = out.lines.front();
+  if (row->age && own.row.age.value_or(*row->age) != *row->age) {
+    return api::bad_body("the new number has another age than the policy; check both numbers");
+  }
+  if (row->age) own.row.age = row->age;
+  own.repeats = NumberedPolicy{id, row->person};
+  TRY(own.manual_review, services.store.get(kHeldPolicies, id));
+  return out;
+}
+
+}  // namespace
+
+Result<v1::AddNumber::Out> add_number(const ApiCall& call, const v1::AddNumber::In& in) {
+  const Services& services = call.services;
+  TRY(const RequestId request, api::request_id(call, call.body));
+  TRY(const std::string old, v1::number_of(services, in.person));
+  TRY(const std::string added, v1::number_of(services, in.new_person));
+  if (old == added) return api::bad_body("the new number is the old one");
+  TRY(const Policies policies, policies_to_repeat(services, old, added));
+  const auto bureaus = bureaus_for(services, PolicyId{});
+  if (bureaus.empty()) return fail(Errc::not_found, "this chain has no bureau that could sign");
+  v1::AddNumber::Out out;
+  for (const auto& [id, policy] : policies) {
+    TRY(api::EnrolmentRequest enrolment, read_repetition(call, id, policy, added));
+    TRY(const ShownPolicies proof, show_policies(services, {id}));
+    TRY(const Bytes sealed, seal_to_node(services, bureaus.front(), encode(proof)));
+    const Hash name = crypto::hash_in_domain("repeats", {request.view(), id.view()});
+    TRY(out.parts.emplace_back(),
+        api::prepare_for_officer(call, RequestId::from(name.view().first(RequestId::kSize)),
+                                 enrolment));
+    out.parts.back().repeated_base64 = crypto::base64_encode(sealed);
+  }
+  TRY(api::log_action(services, call.member, "policy add-number", policies.front().first.hex(),
+                      ""));
+  return out;
+}
+
+Result<std::optional<std::string>> repeated_person(const Services& services,
+                                                   const contracts::PoliciesEnrol& content,
+                                                   const contracts::EnrolLine& line,
+                                                   const ConsentForm& form,
+                                                   const std::optional<std::string>& proof_base64) {
+  const std::string paper = read_reference(form).paper;
+  if (!paper.starts_with(kRepeatsMark)) return std::optional<std::string>();
+  TRY(const Bytes sealed, v1::bytes_of_base64(proof_base64, "repeated_base64"));
+  const auto plain = crypto::open_sealed(services.keys.vault_encryption(), sealed);
+  if (!plain) return api::bad_body("this file is damaged, or sealed to another institution");
+  TRY(const auto proof, decode<ShownPolicies>(plain->view()));
+  for (const auto& [id, person] : persons_of_policies(services, line.subject.audience, proof)) {
+    if (paper.substr(kRepeatsMark.size()) == id.hex() && repeats_terms(services, id, content, line))
+      return std::optional(person);
+  }
+  return api::bad_body("the file shows something else than the operation says; prepare it again");
+}
+
+Result<void> check_repetition(const Services& services, const contracts::PoliciesEnrol& content) {
+  const contracts::EnrolLine& line = content.lines.front();
+  TRY(const auto old, services.store.get(kRepeatedPolicies, contracts::policy_id(line)));
+  if (old && repeats_terms(services, *old, content, line)) return ok();
+  return api::bad_body(
+      "the old policy has changed since this file was prepared, or the node was restored; add the "
+      "number again");
+}
+
+}  // namespace baolian::node
