@@ -245,6 +245,7 @@ def person_routes(world):
         "POST /v1/policies/import": Line("/v1/policies/import", {"file_base64": "", "product": world.product, "to": "2027-12-31"}, may_fail=True),
         "POST /v1/policies/confirm": Line("/v1/policies/confirm", {}, may_fail=True),
         "POST /v1/policies/past": Line("/v1/policies/past", {}, may_fail=True),
+        "POST /v1/policies/numbers": Line("/v1/policies/numbers", {}, may_fail=True),
         "POST /v1/policies/past/check": Line("/v1/policies/past/check", {}, (OFFICER,), may_fail=True),
         "POST /v1/policies/past/send": Line("/v1/policies/past/send", {}, may_fail=True),
         # They need protocol version 3: tests/e2e/insurance/policy_life.py.

@@ -12,6 +12,7 @@
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
+#include "formats/fhir/persons/identity_documents.h"
 
 namespace baolian::fhir {
 namespace {
@@ -268,15 +269,6 @@ Result<std::string> diagnosis_member(const NationalStay& stay) {
       ->refuse("diseinfo has no diag_code of ICD-10");
 }
 
-/// Requires: one of `systems` takes the number.
-std::string system_of_number(const std::string& number, const std::vector<std::string>& systems) {
-  const auto takes_it = [&](const std::string& one) {
-    return read_person_number(number, {one}).has_value();
-  };
-  // A system of the chain's own takes any number.
-  return takes_it(kResidentNumbers) ? kResidentNumbers : *std::ranges::find_if(systems, takes_it);
-}
-
 /// The Patient's member, with its comma, if the 2402 states a death. A `die_date` such as
 /// 1900-01-01 is no time here, and states nothing.
 std::string deceased_member(const NationalStay& stay, int zone) {
@@ -287,7 +279,7 @@ std::string deceased_member(const NationalStay& stay, int zone) {
   return field_of(discharge, "dscg_way") == "5" ? R"(,"deceasedBoolean":true)" : "";
 }
 
-/// The number decides, not `psn_cert_type`: residence permits and social security cards have
+/// A resident number decides, not `psn_cert_type`: residence permits and social security cards have
 /// numbers like the identity card's.
 Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& options) {
   std::string number;
@@ -296,8 +288,10 @@ Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& op
     const auto refuse = [&](const std::string& what) {
       return fail_at(Errc::fhir_no_person, invoice.call->place(), what);
     };
-    const auto read =
-        read_person_number(field_of(invoice.settlement, "certno"), options.person_id_systems);
+    const auto read = read_document_number(
+        field_of(invoice.settlement, "certno"),
+        document_of_national_code(field_of(invoice.settlement, "psn_cert_type")), {},
+        options.person_id_systems);
     if (!read) return refuse("certno: " + read.error().context);
     if (!number.empty() && number != read->number) {
       return refuse("certno differs from that of an earlier settlement; a stay is of one person");
@@ -306,10 +300,10 @@ Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& op
     const std::string written = field_of(invoice.settlement, "psn_name");
     if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
   }
+  const contracts::PersonId person = identifier_of(number, options.person_id_systems);
   return fmt::format(R"({{"resourceType":"Patient","id":"patient",)"
                      R"("identifier":[{{"system":{},"value":{}}}]{}{}}})",
-                     json_quoted(system_of_number(number, options.person_id_systems)),
-                     json_quoted(number),
+                     json_quoted(person.system), json_quoted(person.value),
                      name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]",
                      deceased_member(stay, options.utc_offset_minutes));
 }

@@ -8,6 +8,7 @@
 #include "contracts/claims/amounts.h"
 #include "contracts/claims/encounter_id.h"
 #include "core/normalized_text.h"
+#include "formats/fhir/persons/identity_documents.h"
 #include "node/claims/common/reported_numbers.h"
 #include "node/claims/common/tag_scope.h"
 #include "node/runtime/store/restores.h"
@@ -22,7 +23,8 @@ bool are_amounts(std::initializer_list<std::optional<std::uint64_t>> all) {
 /// nullptr if there is none.
 const char* defect_of_sent_bill(const contracts::ClaimPayload& bill, const ledger::Genesis& home,
                                 std::uint32_t last_day) {
-  if (std::ranges::count(home.person_id_systems, bill.person.system) == 0 ||
+  if ((std::ranges::count(home.person_id_systems, bill.person.system) == 0 &&
+       !fhir::document_of_system(bill.person.system)) ||
       vault::normalize_person_id(bill.person.value).empty()) {
     return "the home region does not take this kind of ID number";
   }

@@ -144,7 +144,7 @@ Result<claims::PayoutTerms> StayLedger::terms(const EncounterId& stay, const Cla
 
 Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout& payout,
                                std::uint16_t number, TimeMs now,
-                               const contracts::DecisionCause& cause) {
+                               const std::optional<contracts::DecisionCause>& cause) {
   const auto locked = stays_.lock({stay});
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
   TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
@@ -153,7 +153,7 @@ Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout
     if (error.code != Errc::bad_argument) return error;
     return refuse(error.code, contracts::Code::payee_wrong, error.context);
   }
-  if (money.needs_cause(payout)) TRY(check_cause(services_, payout.claim, cause));
+  if (cause && money.needs_cause(payout)) TRY(check_cause(services_, payout.claim, *cause));
   if (!money.is_at_counter) {
     if (payout.payee == claims::PayeeKind::institution) watch_stay(services_, stay);
     // A claim can charge money that the counter is about to hand out.

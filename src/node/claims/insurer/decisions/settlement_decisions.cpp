@@ -15,6 +15,8 @@
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/duplicates/duplicate_check.h"
 #include "node/claims/years/policy_years.h"
+#include "node/persons/pseudonyms/added_numbers.h"
+#include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/case_answers.h"
@@ -114,13 +116,8 @@ Result<std::optional<HistoryRuling>> find_history_ruling(const Services& service
   const std::vector<PolicyId>& earlier = file.settlement.terms.earlier_policies;
   std::set<PolicyId> policies(earlier.begin(), earlier.end());
   policies.insert(own);
-  const Person person = services.pseudonyms.known(file.payload.person.value);
-  for (const contracts::SubjectId& subject : person.lasting(services.self)) {
-    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject),
-                         [&](const ledger::KeyValue& row) {
-                           policies.insert(contracts::keys::last_id<PolicyId>(row.key));
-                         });
-  }
+  const auto subjects = subjects_of_insured(services, file.payload.person.value);
+  for (const auto& one : policies_under(services.state(), subjects)) policies.insert(one.first);
   for (const PolicyId& policy : policies) {
     for (const auto& other : other_claims_of_policy(services, file.id, policy)) {
       const auto payout = contracts::find_payout(services.state(), other.id);

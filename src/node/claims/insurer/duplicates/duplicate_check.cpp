@@ -6,6 +6,7 @@
 
 #include "contracts/consent/consent.h"
 #include "contracts/state_keys.h"
+#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/search_words.h"
@@ -210,7 +211,7 @@ Result<Comparison> compare_and_keep(const Services& services, const OwnBill& own
 
 std::set<PolicyId> policies_of_claimant(const Services& services, const ClaimOfStay& own,
                                         const std::string& number) {
-  Subjects subjects = services.pseudonyms.known(number).lasting(services.self);
+  Subjects subjects = subjects_of_insured(services, number);
   if (std::ranges::count(subjects, own.claim.subject) == 0) subjects.push_back(own.claim.subject);
   std::set<PolicyId> out = {own.claim.policy};
   for (const contracts::SubjectId& subject : subjects) {
