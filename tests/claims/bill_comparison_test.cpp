@@ -249,6 +249,27 @@ TEST_CASE("visits and sales may lie beside a stay and beside each other") {
   CHECK(signs(visit, second).empty());
 }
 
+TEST_CASE("two ordinary visits are copies only with one invoice, or equal items and start") {
+  Bill visit = other(9, at(1, 11), 1);
+  visit.kind = ReportKind::special_outpatient;
+  visit.invoice = "00000777";
+  const auto outline = [](const Bill& bill) {
+    ClaimPayload payload = bill.payload();
+    payload.context = contracts::BillContext{.is_ordinary_visit = true};
+    return outline_of(payload, {}, kOffsetMinutes);
+  };
+  Bill second = visit;
+  second.stay = "MZ-3";
+  second.from += 1;
+  CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::invoice_number});
+  second.invoice = "00000778";
+  CHECK(signs_of_copy(outline(visit), outline(second)).empty());
+  second.from = visit.from;
+  CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::items_and_time});
+  visit.from = visit.to = second.from = second.to = 0;
+  CHECK(signs_of_copy(outline(visit), outline(second)).empty());
+}
+
 TEST_CASE("two courses in the same days overlap, also at two hospitals") {
   Bill course = other(9, at(5, 10));
   course.kind = ReportKind::therapy_course;

@@ -93,6 +93,45 @@ TEST_CASE("format 3: an outpatient visit counts only with its kind", "[fhir][for
   refuses(bundle, "of class AMB: no inpatient stay");
 }
 
+TEST_CASE("format 4: an ordinary visit, and the facts of a bill", "[fhir][format3]") {
+  using contracts::BillFact;
+  using contracts::FactValues;
+  json bundle = example("special_outpatient");
+  CHECK_FALSE(read_one(bundle).payload.context);
+  json& encounter = resource(bundle, "Encounter");
+  encounter["extension"][0]["valueCode"] = "outpatient";
+  const auto facts = [&] { return read_one(bundle).payload.context.value().facts; };
+  CHECK(read_one(bundle).payload.kind() == contracts::BillKind::outpatient);
+  CHECK(read_one(bundle).payload.details.kind == ReportKind::special_outpatient);
+  CHECK(facts() == FactValues{{BillFact::emergency, 0}});
+  encounter["class"]["code"] = "EMER";
+  CHECK(facts() == FactValues{{BillFact::emergency, 1}});
+
+  const auto stating = [](const std::vector<std::pair<std::string, std::string>>& parts) {
+    json out = {{"url", "https://baolian.example/fhir/StructureDefinition/bill-facts"}};
+    for (const auto& [name, value] : parts)
+      out["extension"].push_back({{"url", name}, {"valueCode", value}});
+    return out;
+  };
+  json& stated = encounter["extension"][1];
+  stated = stating({{"emergency", "no"}, {"hospital_grade", "3"}});
+  CHECK(facts() == FactValues{{BillFact::hospital_grade, 3}, {BillFact::emergency, 0}});
+  resource(bundle, "Claim")["extension"][1] = stating({{"hospital_grade", "3"}});
+  CHECK(facts().size() == 2);
+  stated = stating({{"hospital_grade", "2"}});
+  refuses(bundle, "hospital_grade is stated twice");
+  stated = stating({{"away", "no"}, {"away", "no"}});
+  refuses(bundle, "away is stated twice");
+  stated = stating({{"basic_paid", "no"}});
+  refuses(bundle, "the facts are settled, hospital_grade, away, referral, emergency");
+  stated = stating({{"away", "99999919710226004X"}});
+  refuses(bundle, R"(no value "?"; its values are no, yes)");
+
+  json sale = example("pharmacy_sale");
+  resource(sale, "Claim")["extension"].push_back(stating({{"settled", "no"}}));
+  CHECK(read_one(sale).payload.context.value().facts == FactValues{{BillFact::settled, 0}});
+}
+
 TEST_CASE("format 3: the sessions of a therapy course are one stay", "[fhir][format3]") {
   json bundle = example("special_outpatient");
   resource(bundle, "Encounter")["extension"][0]["valueCode"] = "therapy-course";

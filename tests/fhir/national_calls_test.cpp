@@ -1,5 +1,8 @@
 // Calls of the national insurance interface as bills.
+#include <algorithm>
+#include <cstdlib>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "formats/fhir/comparable_bill.h"
 #include "formats/fhir/dates.h"
@@ -177,6 +180,183 @@ TEST_CASE("national calls: drafts, removed lines and the lines of a 5204", "[nat
   file.back()["output"][0].update(
       {{"feedetl_sn", 2}, {"det_item_fee_sumamt", 10000}, {"fulamt_ownpay_amt", 0}});
   CHECK(stay_in(file.dump()).payload.items.size() == 3);
+}
+
+/// The calls of the example visit at these places: 2201, 2203, twice 2204 and 2207, then the refund
+/// with 2208, 2205, 2204 and 2207.
+json visit_calls(const std::vector<std::size_t>& places) {
+  const json all =
+      json::parse(*read_bundle_file(BAOLIAN_SOURCE_DIR "/examples/national-interface/visit.json"));
+  json out = json::array();
+  for (const std::size_t place : places) out.push_back(all[place]);
+  return out;
+}
+
+json sale_calls() {
+  return json::parse(
+      *read_bundle_file(BAOLIAN_SOURCE_DIR "/examples/national-interface/sale.json"));
+}
+
+json call_for(const Discharge& bill, const std::string& infno, const json& data) {
+  json out = call(infno, data);
+  out["input"]["data"]["mdtrt_id"] = bill.payload.encounter_number;
+  return out;
+}
+
+/// In fen: the classes A, B and C, then pool, account and cash.
+std::vector<std::uint64_t> sums_of(const Discharge& bill) {
+  std::vector<std::uint64_t> out(6);
+  for (const Item& one : bill.payload.items)
+    out.at(std::to_underlying(one.catalogue_class) - 1U) += *one.amount;
+  for (const Invoice& one : bill.payload.invoices) {
+    out[3] += *one.basic_pool;
+    out[4] += *one.account;
+    out[5] += *one.cash;
+  }
+  return out;
+}
+
+std::string facts_of(const Discharge& bill) {
+  std::string out(enum_name(bill.payload.kind()));
+  for (const contracts::FactValue& one : bill.payload.context.value().facts)
+    out.append(" ").append(enum_name(one.fact)).append("=").append(value_text(one));
+  return out;
+}
+
+using Sums = std::vector<std::uint64_t>;
+
+TEST_CASE("national calls: the settlements of a visit add up", "[national]") {
+  CHECK(facts_of(stay_in(calls(4).dump())) == "inpatient_discharge settled=yes");
+  const Discharge first = stay_in(visit_calls({0, 1, 2, 4, 3}).dump());
+  CHECK(sums_of(first) == Sums{3000, 17000, 0, 6000, 10000, 4000});
+  CHECK(first.discharged_text == "2026-05-18T09:10:00+08:00");
+  const Discharge both = stay_in(visit_calls({0, 1, 2, 3, 4, 5}).dump());
+  CHECK(sums_of(both) == Sums{3000, 41000, 6000, 18000, 10000, 22000});
+  CHECK(std::ranges::includes(both.calls, first.calls));
+  CHECK(facts_of(both) == "outpatient settled=yes emergency=no");
+  CHECK(both.admitted_text == "2026-05-18T08:40:00+08:00");
+  CHECK(both.payload.department == "呼吸内科");
+  CHECK(both.payload.diagnoses.at(0).code == "J20.900");
+  for (const Discharge& one : {both, stay_in(sale_calls().dump())}) {
+    for (const char* secret : {"TOKEN", "balc", "87.65"})
+      CHECK_FALSE(one.source_bundle.contains(secret));
+  }
+  CHECK(stay_in(visit_calls({0, 2, 3}).dump()).payload.diagnoses.empty());
+  check_refused(visit_calls({1, 4, 5}), "lacks its first call");
+  check_refused(visit_calls({0, 1, 3}), "no line");
+}
+
+TEST_CASE("national calls: a partial refund in any order", "[national]") {
+  std::vector<std::size_t> refund{6, 7, 8, 9};
+  do {
+    if (std::ranges::find(refund, 9U) < std::ranges::find(refund, 8U)) continue;
+    std::vector<std::size_t> places{0, 1, 2, 3, 4, 5};
+    places.append_range(refund);
+    for (const bool has_2205 : {true, false}) {
+      if (!has_2205) std::erase(places, 7U);
+      const Discharge bill = stay_in(visit_calls(places).dump());
+      CHECK(sums_of(bill) == Sums{3000, 25000, 6000, 10000, 10000, 14000});
+      CHECK(bill.void_invoices == std::vector<std::string>{"0000261102"});
+    }
+  } while (std::ranges::next_permutation(refund).found);
+  check_refused(visit_calls({0, 1, 4, 5, 7, 8, 9}), "a 2208 is missing");
+  check_refused(visit_calls({0, 1, 2, 3, 6}), "names no earlier 2207");
+}
+
+TEST_CASE("national calls: a visit is cancelled, revoked, tried or settled again", "[national]") {
+  json file = visit_calls({0, 1, 4, 5, 6});
+  const Discharge cancelled = stay_in(file.dump());
+  CHECK(cancelled.is_reversed);
+  CHECK(cancelled.payload.kind() == contracts::BillKind::outpatient);
+  json again = file[3];
+  again["infno"] = "2207A";
+  again["output"]["setlinfo"]["setl_id"] = "JS2619";
+  file.push_back(again);
+  CHECK(stay_in(file.dump()).payload.details.settlement_number == "JS2619");
+  file.push_back(call_for(cancelled, "2202", {}));
+  check_refused(file, "a 2208 is missing");
+  file = visit_calls({0, 1, 2, 3, 4, 5});
+  file.push_back(call("2601", {{"omsgid", file[5]["msgid"]}}));
+  CHECK(stay_in(file.dump()).payload.invoices.size() == 1);
+  file.erase(6);
+  file[5]["infno"] = "2206";
+  CHECK(stay_in(file.dump()).payload.invoices.size() == 1);
+  CHECK(stay_in(file.dump(), /*is_draft=*/true).payload.invoices.size() == 2);
+  file[5]["infno"] = "2207";
+  file[5].erase("infcode");
+  check_refused(file, "no answer");
+  file[5] = call_for(cancelled, "2402", {});
+  check_refused(file, "more than one of stay, visit and sale");
+}
+
+TEST_CASE("national calls: med_type gives the kind, and nothing is guessed", "[national]") {
+  const auto with_types = [](const char* of_visit, const char* first, const char* second) {
+    json out = visit_calls({0, 1, 2, 3, 4, 5});
+    out[1]["input"]["mdtrtinfo"].update({{"med_type", of_visit}, {"dise_codg", "M07801"}});
+    out[3]["output"]["setlinfo"]["med_type"] = first;
+    out[5]["output"]["setlinfo"]["med_type"] = second;
+    return out;
+  };
+  const std::string emergency = "outpatient settled=yes emergency=yes";
+  CHECK(facts_of(stay_in(with_types("13", "12", "13").dump())) == emergency);
+  CHECK(facts_of(stay_in(with_types("13", "12", "12").dump())) == emergency);
+  CHECK(facts_of(stay_in(with_types("41", "41", "41").dump())) == "pharmacy_sale settled=yes");
+  const Discharge special = stay_in(with_types("14", "12", "14").dump());
+  CHECK(facts_of(special) == "special_outpatient settled=yes");
+  CHECK(special.payload.details.registration->code == "M07801");
+  check_refused(with_types("11", "11", "13"), "differ in med_type");
+  check_refused(with_types("9903", "12", "12"), "med_type is none of");
+  check_refused(with_types("11", "51", "51"), "med_type is none of");
+  check_refused(with_types("", "", ""), "med_type is none of");
+}
+
+TEST_CASE("national calls: a sale", "[national]") {
+  json file = sale_calls();
+  const Discharge sale = stay_in(file.dump());
+  CHECK(sums_of(sale) == Sums{0, 9000, 3500, 4500, 8000, 0});
+  CHECK(facts_of(sale) == "pharmacy_sale settled=yes");
+  CHECK(sale.payload.encounter_number == "9999992621");
+  CHECK(sale.payload.details.prescription->number == "CF2621");
+  json trial = file[0];
+  trial["infno"] = "2101";
+  trial["output"]["setlinfo"].erase("mdtrt_id");
+  CHECK(sums_of(stay_in(trial.dump(), /*is_draft=*/true)) == sums_of(sale));
+  CHECK(stay_in(trial.dump() + file[0].dump(), /*is_draft=*/true).calls == sale.calls);
+  file.push_back(call_for(sale, "2103", {{"setl_id", "JS2621"}}));
+  const Discharge cancelled = stay_in(file.dump());
+  CHECK(cancelled.is_reversed);
+  CHECK(cancelled.payload.admitted == sale.payload.admitted);
+}
+
+TEST_CASE("national calls: unsettled visits and a hospital's sales are no errors", "[national]") {
+  json file = calls(4);
+  for (const json& one : visit_calls({0, 1, 2})) file.push_back(one);
+  file.push_back(sale_calls()[0]);
+  const auto read = read_discharges(file.dump(), {.may_sell = false});
+  REQUIRE(read.has_value());
+  CHECK(read->discharges.size() == 1);
+  CHECK(read->skipped.empty());
+  CHECK(read->passed_over.size() == 2);
+  check_refused(visit_calls({0, 1, 2}), "no settled visit");
+}
+
+TEST_CASE("national calls: a visit and a sale that were written without this reader",
+          "[national]") {
+  const char* given = std::getenv("BAOLIAN_SHARED_DATA");
+  const std::string folder = given != nullptr ? given : BAOLIAN_SOURCE_DIR "/../shared/data";
+  const auto visit = read_bundle_file(folder + "/outpatient/1-partial-refund.json");
+  if (!visit) {
+    WARN("SKIPPED: set BAOLIAN_SHARED_DATA to the folder that has outpatient/");
+    return;
+  }
+  json file = json::parse(*visit);
+  CHECK(sums_of(stay_in(*visit)) == Sums{4700, 28260, 8350, 12080, 15000, 14230});
+  for (file.erase(9); file.size() > 5; file.erase(file.size() - 1))
+    CHECK(stay_in(file.dump()).is_reversed);
+  CHECK(sums_of(stay_in(file.dump())) == Sums{4700, 36780, 8350, 16681, 15000, 18149});
+  const Discharge sale = stay_in(read_bundle_file(folder + "/outpatient/2-pharmacy.json").value());
+  CHECK(sums_of(sale) == Sums{5680, 8000, 8280, 0, 12000, 9960});
+  CHECK(sale.payload.invoices.at(0).number == "JS99991201");
 }
 
 TEST_CASE("national calls: a final settlement without costs ends an interim bill", "[national]") {

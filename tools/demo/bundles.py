@@ -166,7 +166,7 @@ def with_details(bundle: dict, kind: str = "inpatient_discharge", interim: bool 
     out = copy.deepcopy(bundle)
     encounter = resources(out, "Encounter")[0]
     extensions = []
-    if kind in ("special_outpatient", "therapy_course"):
+    if kind in ("outpatient", "special_outpatient", "therapy_course"):
         encounter["class"].update(code="AMB", display="ambulatory")
         extensions.append({"url": EXTENSIONS + "report-kind", "valueCode": kind.replace("_", "-")})
     elif kind not in ("inpatient_discharge", "pharmacy_sale"):

@@ -27,6 +27,7 @@ from heart_patient import RULES, HeartPatient
 from payments import Payments
 from settlement import Settlement
 from traffic import Traffic
+from visit import OrdinaryVisit
 
 # With the logins that a visitor should try in each console.
 HOSPITAL = "registrar (counter), doctor (emergency), compliance (accesses, flags)"
@@ -420,6 +421,7 @@ class Story:
         for insurer in ("insurer-a", "insurer-b"):
             self.network.ask(f"{insurer}-compliance", "risk", "publish", str(RULES))
         Settlement(self, expect).play()
+        OrdinaryVisit(self, expect).play()
         CityProduct(self, expect).play()
         self.product = self.payments.publish("full-indemnity")
         report = self.zero_touch()

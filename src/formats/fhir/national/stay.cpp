@@ -192,8 +192,9 @@ class CallReplay {
     for (NationalInvoice& one : out_.invoices) {
       if (!id.empty() && same_normalized(one.setl_id, id)) return &one;
     }
-    return call.refuse(std::string("setl_id of the request names no earlier ") +
-                       (is_stay() ? "2304" : "2207 or 2102") + kSendAllCalls);
+    if (is_stay())
+      return call.refuse("setl_id of the request names no earlier 2304" + kSendAllCalls);
+    return call.refuse("setl_id of the request names no earlier 2207 or 2102" + kSendAllCalls);
   }
 
   Result<void> add_lines(const NationalCall& call) {

@@ -28,6 +28,7 @@ const OUTDATED = ['earlier_version', 'order_unknown', 'invoice_reversed', 'inter
 const WITH_AMOUNT = ['items_total_mismatch', 'payment_parts_mismatch', 'base_cost_item_added'];
 
 export const isRepeated = (bill?: Bill) => bill?.report === 'repeated';
+export const numberTitle = (bill: Bill) => (bill.kind === 'outpatient' ? words.visitNumber : words.stayNumber);
 export const fundsOf = (bill: Bill) => bill.basic_pool_fen + bill.serious_illness_fen + bill.aid_fen;
 
 /** What the patient pays the hospital. */
@@ -133,7 +134,7 @@ export const BillNames = ({ bill }: { bill: Bill }) => (
     )}
     {masked(bill.person)} ·{' '}
     <span class="nowrap">
-      {words.stayNumber} <span class="mono">{bill.number}</span>
+      {numberTitle(bill)} <span class="mono">{bill.number}</span>
     </span>{' '}
     · <span class="nowrap">{bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)}</span>
   </p>

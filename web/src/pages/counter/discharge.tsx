@@ -219,7 +219,8 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
 function Reported({ reports, saysRepeated }: { reports: Map<Checked, Report>; saysRepeated: boolean }) {
   const discharges = [...reports.values()].flatMap((one) => one.discharges);
   const taken = discharges.filter(({ outcome }) => outcome !== 'rejected');
-  const [open, setOpen] = useState(discharges.length === 1 ? taken[0] : undefined);
+  const reported = taken.filter(({ outcome }) => outcome !== 'not_covered');
+  const [open, setOpen] = useState(discharges.length === 1 ? reported[0] : undefined);
   const remark = (row: Row) =>
     [row.corrected && settleWords.corrected, saysRepeated && row.repeated && reportWords.repeated, row.message]
       .filter(Boolean)
@@ -239,7 +240,7 @@ function Reported({ reports, saysRepeated }: { reports: Map<Checked, Report>; sa
     );
   return (
     <>
-      <Head title={words.reportedCount(taken.length)}>
+      <Head title={words.reportedCount(reported.length)}>
         <NextPerson />
       </Head>
       {discharges.map((one) =>
@@ -256,7 +257,7 @@ function Reported({ reports, saysRepeated }: { reports: Map<Checked, Report>; sa
             rows={taken}
             rowKey={(row) => taken.indexOf(row)}
             empty=""
-            onOpen={setOpen}
+            onOpen={(row) => reported.includes(row) && setOpen(row)}
             columns={[
               { title: words.stayNumber, cell: (row) => <b class="mono">{row.encounter}</b> },
               { title: words.result, cell: (row) => <Outcome of={row.reversed ? 'reversed' : row.outcome} /> },
@@ -382,7 +383,8 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
       </>
     );
   const isOtherPatient = preview.data?.notes.some(({ code }) => code === 'reverses_other_person');
-  const ready = settles ? settleWords.ready : words.readyToReport;
+  const isUncovered = preview.data?.notes.some(({ code }) => code === 'not_covered');
+  const ready = isUncovered ? words.visitNotCovered : settles ? settleWords.ready : words.readyToReport;
   const checked = faults ? words.hasFaults(faults) : isOtherPatient ? settleWords.otherPatient : ready;
   const previewed = only?.has_payment_split ? preview.data : undefined;
   return (
@@ -399,10 +401,10 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
           {only && <PatientsShare bill={only} preview={previewed} />}
           <WriteState write={write} sent={selectedText(only)} />
           {isPending && <p>{regionWords.askFirst}</p>}
-          {settles && !isPending && (
+          {settles && !isPending && !isUncovered && (
             <Settle home={home} content={content} report={only?.report} hasFaults={waits} write={write} onSettled={setSettled} />
           )}
-          {bills.length > 0 && !choice.typed.region && !(settles && only?.report !== 'new') && (
+          {bills.length > 0 && !isUncovered && !choice.typed.region && !(settles && only?.report !== 'new') && (
             <WriteButton write={write} class={settles ? '' : 'main'} onClick={() => write.run(report)}>
               {settles ? settleWords.reportOnly : words.report(bills.length)}
             </WriteButton>
@@ -410,7 +412,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
           {bills.length > 0 && faults > 0 && !settles && !bills.some((one) => one.faults.length) && (
             <p class="small soft">{words.reportAsItIs}</p>
           )}
-          {!write.busy && <OtherBill sent={files[0]?.sent} isNext={settles && waits} onFiles={onFiles} />}
+          {!write.busy && <OtherBill sent={files[0]?.sent} isNext={Boolean(isUncovered) || (settles && waits)} onFiles={onFiles} />}
         </Panel>
       </div>
     </>

@@ -5,7 +5,7 @@ import { config, dayRange, dayTime, defineWords, now, session, useStore } from '
 import { printing, TextField } from '../../ui';
 import { LetterText, scopeText } from '../person/parts';
 import { words as personWords } from '../person/words';
-import type { Bill } from './bill';
+import { type Bill, numberTitle } from './bill';
 import { settleWords } from './settle_words';
 import type { Split } from './split';
 import { masked } from './visit';
@@ -113,7 +113,7 @@ export const SettlementHeading = ({ split, bill }: { split: Split; bill: Bill })
     rows={[
       [documentWords.name, bill.patient_name],
       [words.personNumber, masked(bill.person)],
-      [words.stayNumber, bill.number],
+      [numberTitle(bill), bill.number],
       [documentWords.days, bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)],
       [documentWords.code, split.sheet_code],
       [documentWords.billVersion, settleWords.version(split.bill_version)],

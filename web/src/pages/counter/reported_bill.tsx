@@ -17,7 +17,7 @@ import { words } from './words';
 export const ReportedBill = ({ split, selected }: { split: Split; selected?: Bill }) => (
   <Facts
     rows={[
-      [words.stayNumber, [split.number, split.patient_name].filter(Boolean).join(' · ')],
+      [split.visit ? words.visitNumber : words.stayNumber, [split.number, split.patient_name].filter(Boolean).join(' · ')],
       [factWords.days, split.admitted && dayRange(split.admitted, split.discharged)],
       [`${settleWords.reportedBill} · ${settleWords.version(split.bill_version)}`, <b>{money(split.total)}</b>],
       [settleWords.selectedBill, selected && <b>{money(selected.total_fen)}</b>],

@@ -145,7 +145,9 @@ export const words = defineWords({
     'A phone that is registered or was just scanned stops working at once. Claims and consents stay.',
   ],
 
-  stayNumber: ['住院号', 'Stay'],
+  stayNumber: ['就诊号', 'Stay'],
+  visitNumber: ['门诊号', 'Visit'],
+  visitNotCovered: ['本次门诊无商保赔付', 'No insurer pays for this visit'],
   reported: ['上报时间', 'Reported'],
   result: ['上报结果', 'Result'],
   waitsFor: ['未报案原因', 'Waits for'],
@@ -182,7 +184,7 @@ export const words = defineWords({
   ],
   notReported: (what: string) => [`${what} 未上报。`, `${what} is not reported.`],
   reportedCount: (n: number) =>
-    n ? [`已上报 ${n} 次住院`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
+    n ? [`已上报 ${n} 次就诊`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
   billCheck: ['账单核对', 'Bill check'],
   stepReport: ['出院上报', 'Report'],
   stepClaim: ['自动报案', 'Claims'],
@@ -308,6 +310,7 @@ export const outcomeWords = defineWords({
   filed: ['已报案', 'filed'],
   invited: ['待签授权书', 'needs consent'],
   unfiled: ['未报案', 'no claim'],
+  not_covered: ['无门诊保障，未上报', 'visit not covered'],
   reversed: ['已冲红', 'reversed'],
   rejected: ['未受理', 'refused'],
 });

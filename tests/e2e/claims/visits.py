@@ -1,0 +1,197 @@
+"""Ordinary visits on real nodes: limits for each visit, day and year, visits without cover, and the calls of the national interface."""
+
+import datetime
+import itertools
+import json
+import pathlib
+import re
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import evaluators, local_rows, network, settlement_network
+from support.network import bundles, check, wait_for
+from support.settlement_network import person_number
+
+CLERK = "hospital-a-registrar"
+COUNTED, DAILY, STAYS_ONLY, BOTH, NO_CONSENT, OF_CALLS, OF_COUNTER, WAITING, STRANGER = (person_number(one) for one in range(10, 19))
+SERIALS = itertools.count(1)
+INBOX_MESSAGES, INBOX_FILES = 75, 76
+
+
+def product(**terms):
+    return bundles.product("group-outpatient") | terms
+
+
+def counted_product():
+    """80 % above 100.00 of each visit, at most 300.00; one visit a day, and three a year."""
+    return product(sublimits=[{"liabilities": [1], "per": "bill", "payout": "300.00"},
+                              {"liabilities": [1], "per": "day", "bills": 1}, {"liabilities": [1], "per": "year", "bills": 3}])
+
+
+def daily_product():
+    """90 %; a day pays at most 200.00 for drugs, and 500.00 in all."""
+    rest, = product()["liabilities"]
+    drugs = rest | {"covered": [{"system": "", "first": "DRUG", "last": "DRUG"}]}
+    return product(groups=[{"id": 1, "amount": "0.00", "scope": "claim", "tiers": [{"above": "0.00", "ratio": "0.9"}]}],
+                   liabilities=[drugs, rest | {"id": 2}],
+                   sublimits=[{"liabilities": [1], "per": "day", "payout": "200.00"}, {"liabilities": [1, 2], "per": "day", "payout": "500.00"}])
+
+
+def visit(person, day, tests, pool=0, drugs=0):
+    """All visits of a day take the same hours, as those of a patient who registers with two departments."""
+    serial = next(SERIALS)
+    items = [{"name": code, "code": code, "class": "A", "amount": str(amount)} for code, amount in (("DRUG", drugs), ("TEST", tests)) if amount]
+    step = {"kind": "outpatient", "from": f"2026-{day}", "to": f"2026-{day}", "invoices": [{"number": 1, "public": str(pool), "items": items}]}
+    bundle = settlement_network.bill(f"MZ-{serial:04}", person, step)
+    bundles.resources(bundle, "Encounter")[0]["period"] = {"start": f"2026-{day}T08:{serial:02}:00+08:00", "end": f"2026-{day}T11:00:00+08:00"}
+    return bundle
+
+
+def file_of(net, content):
+    file = net.root / "visit.json"
+    file.write_text(json.dumps(content), encoding="utf-8")
+    return file
+
+
+def send(net, content, fine=(0,)):
+    return net.cli(CLERK, "discharge", file_of(net, content), fine=fine)["discharges"][0]
+
+
+def settle(net, content, fine=(0,)):
+    return net.cli(CLERK, "counter", "settle", file_of(net, content), "--wait-ms", 30_000, fine=fine)
+
+
+def expect(net, number, **values):
+    """Of the breakdown and its last payer."""
+    found = {}
+
+    def is_right():
+        split = net.cli(CLERK, "counter", "show", number)
+        found.update(split | (split["payers"] or [{}])[-1])
+        return all(found.get(name) == value for name, value in (values | {"complete": True}).items())
+
+    try:
+        wait_for(f"visit {number} has {values}", 60, is_right, 0.2)
+    except network.Failed as failed:
+        raise network.Failed(f"{failed}: {found}") from None
+
+
+def visits_are_counted(net):
+    numbers = []
+    for day, total, pool, fen in (("01-10", 90, 0, 0), ("02-03", 400, 150, 12_000), ("02-03", 260, 0, 0), ("03-12", 900, 200, 30_000),
+                                  ("05-06", 350, 0, 20_000), ("06-18", 500, 0, 0)):
+        bundle = visit(COUNTED, day, total, pool)
+        if day == "03-12":
+            bundles.resources(bundle, "Encounter")[0]["class"]["code"] = "EMER"
+        numbers.append(send(net, bundle)["encounter"])
+        expect(net, numbers[-1], pays_fen=fen, visit=True)
+    late = send(net, visit(COUNTED, "01-20", 200))["encounter"]
+    expect(net, late, granted_fen=8_000, set_off_fen=8_000, pays_fen=0)
+    expect(net, numbers[4], granted_fen=0, kept_fen=12_000)
+
+
+def daily_limits_at_the_counter(net):
+    for day, drugs, tests, fen in (("03-02", 300, 100, 29_000), ("03-02", 50, 400, 21_000), ("03-03", 50, 400, 40_500)):
+        bundle = visit(DAILY, day, tests, drugs=drugs)
+        rest = 100 * (drugs + tests) - fen
+        preview = net.cli(CLERK, "counter", "preview", file_of(net, bundle))
+        check(preview["visit"] and preview["patient_pays_fen"] == rest and not preview["faults"], f"the preview of {day}: {preview}")
+        split = settle(net, bundle)
+        check(split["complete"] and split["due_now_fen"] == rest and not split["warnings"], f"the visit of {day}: {split}")
+        net.cli(CLERK, "counter", "leave", split["number"])
+    shown = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "show", split["number"]).stdout
+    check(f"visit {split['number']}" in shown, f"the counter calls it a visit: {shown}")
+    twice = visit(DAILY, "03-04", 70)
+    bundles.resources(twice, "Claim")[0]["identifier"] = bundles.resources(bundle, "Claim")[0]["identifier"]
+    check(send(net, twice, fine=(3,))["outcome"] == "rejected", "an invoice is paid once")
+
+
+def other_products_pay_nothing(net):
+    bundle = visit(BOTH, "04-01", 300)
+    preview = net.cli(CLERK, "counter", "preview", file_of(net, bundle))
+    check(preview["complete"] and preview["patient_pays_fen"] == 14_000, f"the preview: {preview}")
+    split = settle(net, bundle)
+    check(split["complete"] and sorted(one["pays_fen"] for one in split["payers"]) == [0, 16_000], f"only the cover for visits pays: {split}")
+    claim = min(split["payers"], key=lambda one: one["pays_fen"])["claim"]
+    decision = net.cli("insurer-b-adjuster", "claim", "decision", claim)
+    check("kind_not_covered" in json.dumps(decision), f"the reason: {decision}")
+    net.cli(CLERK, "counter", "reverse", split["number"])
+    expect(net, split["number"], reversed=True, visit=True, patient_pays_fen=0)
+
+
+def visits_without_cover(net):
+    with local_rows.of_node(net, "hospital-a") as rows:
+        before = rows.keys(INBOX_MESSAGES, INBOX_FILES)
+    reported = len(net.cli(CLERK, "stay", "list")["stays"])
+    for bundle in (visit(STRANGER, "04-01", 300), visit(STAYS_ONLY, "04-01", 300), visit(NO_CONSENT, "04-01", 300)):
+        answer = send(net, bundle)
+        check(answer["outcome"] == "not_covered" and not answer["claims"], f"a visit without cover: {answer}")
+        check(settle(net, bundle, fine=(3,))["code"] == "not_covered", "the counter says the same")
+    check("no consent" in answer["message"], f"what the clerk can mend: {answer}")
+    refused = net.cli(CLERK, "counter", "send", file_of(net, visit(STRANGER, "04-02", 300)), fine=(3,))
+    check(refused["code"] == "not_covered", f"no draft waits for nothing: {refused}")
+    check(len(net.cli(CLERK, "stay", "list")["stays"]) == reported, "nothing was reported")
+    with local_rows.of_node(net, "hospital-a") as rows:
+        check(rows.keys(INBOX_MESSAGES, INBOX_FILES) <= before, "no message is kept")
+
+    draft = net.cli(CLERK, "counter", "send", file_of(net, bundle))["id"]
+    notes = net.cli(CLERK, "counter", "preview", "--draft", draft)["notes"]
+    check([one["code"] for one in notes] == ["not_covered"], f"the preview asks for the consent: {notes}")
+    check(net.cli(CLERK, "counter", "settle", "--draft", draft, fine=(3,))["code"] == "not_covered", "the draft waits for it")
+    net.cli(CLERK, "consent", "give", "--person", NO_CONSENT, "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "F-1", "--attest")
+    expect(net, net.cli(CLERK, "counter", "settle", "--draft", draft)["number"], pays_fen=16_000)
+
+
+def product_is_away(net):
+    contents = net.data("hospital-a") / "contents"
+    contents.rename(net.root / "contents")
+    answer = net.cli(CLERK, "discharge", file_of(net, bundle := visit(WAITING, "04-01", 300)), "--timeout", 8, fine=None)
+    (net.root / "contents").rename(contents)
+    check("cannot tell yet" in answer.get("message", ""), f"the visit is neither dropped nor reported: {answer}")
+    number = bundles.resources(bundle, "Encounter")[0]["identifier"][0]["value"]
+    wait_for("the node reports it by itself", 60, lambda: net.cli(CLERK, "stay", "list", "--number", number)["stays"], 0.5)
+    expect(net, number, pays_fen=16_000)
+
+
+def calls_of(person, count):
+    text = (bundles.EXAMPLES / "national-interface" / "visit.json").read_text(encoding="utf-8")
+    text = re.sub(r'("(?:mdtrt_id|setl_id|invono)":")', rf"\g<1>{person[-2:]}", re.sub(r'"certno":"\w+"', f'"certno":"{person}"', text))
+    return json.loads(text)[:count]
+
+
+def national_calls(net):
+    number = send(net, calls_of(OF_CALLS, 4))["encounter"]
+    expect(net, number, pays_fen=3_200, paid_fen=14_000, by_bank_fen=3_200)
+    check(send(net, calls_of(OF_CALLS, 6))["corrected"], "a further invoice makes the next version")
+    expect(net, number, pays_fen=17_600, paid_fen=32_000, bill_version=2, receipt_missing=False, due_now_fen=0)
+    send(net, calls_of(OF_CALLS, 10))
+    expect(net, number, granted_fen=11_200, total=34_000, receipt_missing=True)
+    faults = send(net, calls_of(OF_CALLS, 8), fine=(3,))["faults"]
+    check([one["code"] for one in faults] == ["earlier_version"], f"a late file: {faults}")
+
+    for count, due in ((4, 10_800), (6, 3_600), (10, -1_600)):
+        split = settle(net, calls_of(OF_COUNTER, count))
+        check(split["complete"] and split["due_now_fen"] == due, f"the cashier after {count} calls: {split}")
+        net.cli(CLERK, "counter", "leave", split["number"], *(["--paid", "128.00"] if due < 0 else []))
+    expect(net, split["number"], pays_fen=11_200, paid_fen=12_800, due_now_fen=0)
+
+
+def test(make, options):
+    with settlement_network.calendar(options, datetime.date(2026, 1, 5)) as calendar:
+        bundles.today = lambda: calendar.today
+        net = make()
+        net.start()
+        group = net.publish(product())
+        net.enrol([BOTH, OF_CALLS, OF_COUNTER, WAITING], product=group)
+        net.cli("insurer-a-registrar", "policy", "enrol", "--product", group, "--person", NO_CONSENT, *bundles.cover())
+        net.enrol([COUNTED], product=net.publish(counted_product()))
+        net.enrol([DAILY], product=net.publish(daily_product()))
+        net.enrol([STAYS_ONLY, BOTH], "insurer-b", net.publish(bundles.product("counter-city"), "insurer-b"))
+        evaluators.go_to(calendar.clock, datetime.date(2026, 7, 1))
+        for story in (visits_are_counted, daily_limits_at_the_counter, other_products_pay_nothing, national_calls, product_is_away,
+                      visits_without_cover):
+            story(net)
+            print(f"{story.__name__}: ok", flush=True)
+
+
+network.main(test)
