@@ -23,7 +23,7 @@ WEB = pathlib.Path(__file__).resolve().parents[3] / "web"
 NETWORKS = [
     ["administration", "counter", "live", "shell_harness", "shell_login", "verify", "with_portal"],
     ["audit", "desk", "generated_client", "products", "shell_headers", "shell_safeguards", "welcome"],
-    ["access_logs", "pseudonyms", "publishing", "recoding", "settlement"],
+    ["access_logs", "pseudonyms", "publishing", "recoding", "visits", "settlement"],
     ["corrections", "emergency", "flags", "laboratory", "tasks", "erasure"],
 ]
 PLAYED_ELSEWHERE = {"regions_counter"}  # by demo_regions.py
