@@ -190,7 +190,8 @@ def second_signature_and_correction(one: Insured) -> None:
     one.report("03-05", 210000, 0, None)
     first = one.review("03-05", "--fact=settled=no")
     check(first["outcome"] == "another_person_must_sign", first)
-    one.city.net.cli(f"{FIRST}-reviewer", "claim", "review", first["claim"], "--proposal", first["content_hash"])
+    second = one.city.net.cli(f"{FIRST}-reviewer", "claim", "review", first["claim"], "--proposal", first["content_hash"])
+    check(second["entered_facts"] == ["settled=no"], f"the second adjuster sees the entry: {second}")
     one.is_granted("03-05", 120000)
     one.correct("03-05", 60000, settled="yes")
     one.review("03-05", stops="an adjuster entered")
@@ -225,6 +226,8 @@ def out_of_town(one: Insured) -> None:
     one.report("06-01", 70000, 30000, "22500", away="yes", referral="no")
     one.report("09-01", 10000, 4000, None, away="yes")
     check(one.choices("09-01") == {"referral=no": 3600, "referral=yes": 4200}, one.options("09-01"))
+    one.correct("09-01", 6000, away="yes", referral="yes")
+    one.is_granted("09-01", 4200, version=2)
     check(one.terms("06-01") == [("case", 2, None)], "the second case applied")
 
 

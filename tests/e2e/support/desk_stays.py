@@ -11,13 +11,19 @@ def state_facts(bundle, facts):
     return bundle
 
 
-def report(net, number, person, items, basic=0):
+def publish_million(net):
+    return net.publish(bundles.product("million-medical"))
+
+
+def report(net, number, person, items, basic=0, facts=None):
     """Reports a stay of which basic insurance paid `basic`. With a number that was used before, it is a correction."""
     stay = bundles.stay(number, person, items, ("C34.900", "肺恶性肿瘤"))
     claim = bundles.resources(stay, "Claim")[0]
     payment = next(one for one in claim["extension"] if one["url"] == bundles.PAYMENT_URL)
     payment["extension"] = [{"url": part, "valueMoney": {"value": value, "currency": "CNY"}}
                             for part, value in (("basic-pool", basic), ("cash", claim["total"]["value"] - basic))]
+    if facts:
+        state_facts(stay, facts)
     file = net.root / f"desk-stay-{number}.json"
     file.write_text(json.dumps(stay), encoding="utf-8")
     return net.cli("hospital-a-registrar", "discharge", file, fine=None)["discharges"][0]

@@ -308,7 +308,8 @@ Result<json> review(Context& context, const ReviewOptions& options) {
         "kept_fen", "benefit_fen", "bill_version", "payee", "other_payouts", "doubts", "flags"}) {
     if (proposal.contains(name)) answer[name] = proposal[name];
   }
-  for (const char* name : {"granted_fen", "set_off_fen", "cause", "year_overpayment_fen"}) {
+  for (const char* name :
+       {"granted_fen", "set_off_fen", "cause", "year_overpayment_fen", "entered_facts"}) {
     if (proposal.contains(name)) answer[name] = proposal[name];
   }
   answer["claim"] = options.claim;
@@ -321,6 +322,8 @@ void print_preview(const Context& context, const ReviewOptions& options, const j
   if (const auto bill = bill_in(answer)) {
     fmt::print("{}\n", bill_text(*bill, money, options.language));
   }
+  if (answer.contains("entered_facts"))
+    fmt::print("entered: {}\n\n", listed(answer["entered_facts"]));
   for (const auto& paper : answer.value("papers", json::array())) {
     fmt::print("a supporting document was brought: baolian record read {} --purpose HPAYMT\n",
                paper.get<std::string>());

@@ -221,7 +221,7 @@ RECORD(RecomputedDecision,
     (Inline<Payout>, payout, ""),
     (std::uint64_t, bill_version, "on which it was decided"),
     (std::uint64_t, recomputed_fen, "what the engine computes now"),
-    (Omitted<std::vector<std::string>>, entered_facts, "FACT=VALUE for each that an adjuster entered"),
+    (Omitted<std::vector<std::string>>, entered_facts, "by an adjuster, each as FACT=VALUE"),
     (Omitted<std::vector<AppliedTerm>>, terms, "the cases and sublimits that applied"),
     (std::vector<NamedCheck>, checks, "of the decision"),
     (std::string, explanation_zh, "in Chinese"),
@@ -545,9 +545,9 @@ struct ShowOptions {
       .path = "/v1/claims/*/options",
       /// Works in any state of the claim, and stores nothing. An answer can be `open`. Entries of
       /// the ruling take precedence over `answers`. The node computes each choice with the other
-      /// answers. The questions depend on `facts` and `diagnoses`; send the same lists for the proposal. A
-      /// payout's `shares` add up to the bill, and are empty for an earlier version of it. The node
-      /// opens the first five `similar_bills` and records each access, unless the request has
+      /// answers. The questions depend on `facts` and `diagnoses`; send the same for the proposal.
+      /// A payout's `shares` add up to the bill, and are empty for an earlier version of it. The
+      /// node opens the first five `similar_bills` and records each access, unless the request has
       /// `access`.
       .summary = "The bill of a claim, its open questions, and the payout of each answer.",
       .roles = {Role::claims_adjuster},

@@ -119,6 +119,7 @@ RECORD(ProposedDecision,
     (std::string, explanation_zh, "in Chinese"),
     (std::string, explanation_en, "in English"),
     (Omitted<std::string>, policy_note, "why persons decide the claims of this policy"),
+    (Omitted<std::vector<std::string>>, entered_facts, "beyond the bill's, each as FACT=VALUE"),
     (Omitted<std::string>, bill_base64, "with `with_bill`: the bill"),
     (Omitted<std::vector<RecordId>>, papers,
      "with `with_bill`: the ids of its supporting documents"),
@@ -221,7 +222,7 @@ RECORD(ShownRuling,
     (std::vector<RuledExpense>, expenses, "that the adjuster states"),
     (Omitted<bool>, pre_existing, "whether the disease is pre-existing"),
     (Omitted<std::vector<std::string>>, diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"),
-    (Omitted<std::vector<std::string>>, facts, "FACT=VALUE for each fact that the adjuster enters"));
+    (Omitted<std::vector<std::string>>, facts, "that the adjuster enters, each as FACT=VALUE"));
 using NamedRuling = Named<"Ruling", ShownRuling>;
 
 RECORD(LiabilityPayout,

@@ -1,4 +1,5 @@
 /// Routes by which an insurer's staff decides claims.
+#include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/claims/decision_operations.h"
 #include "core/clock.h"
 #include "crypto/base64.h"
@@ -138,6 +139,11 @@ Result<v1::ProposedDecision> proposal_answer(const ApiCall& call, const ClaimId&
   out.explanation_zh = proposal.explanation_zh;
   out.explanation_en = proposal.explanation_en;
   out.doubts = shown_doubts(proposal.doubts);
+  contracts::FactValues entered = contracts::facts_of(proposal.decision);
+  std::erase_if(entered, [stated = contracts::known_facts(proposal.bill, 0)](const auto& one) {
+    return one.fact == contracts::BillFact::premium_class || std::ranges::contains(stated, one);
+  });
+  out.entered_facts = facts_answer(entered);
   const auto claim = contracts::find_claim(call.services.state(), id);
   TRY(const auto note, call.services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
   if (note) out.policy_note = note->reason;
