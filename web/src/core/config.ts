@@ -17,6 +17,7 @@ export type Config = {
   protocol_version: number;
   lock_minutes: number;
   phone_portal?: string;
+  invoices?: 'office' | 'sender';
   demo?: { logins: DemoLogin[]; nodes: { name: string; institution: string; url: string }[] };
 };
 

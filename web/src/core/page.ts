@@ -22,6 +22,8 @@ export type Page = {
   /** The member needs one of these roles, and the institution one of these kinds. Default: any. */
   roles?: string[];
   kinds?: string[];
+  /** For a function that the node's options turn on. */
+  isOffered?: () => boolean;
   /** `flush`: no padding. `alone`: no frame and no member's login; the page brings its own <main>. */
   layout?: 'flush' | 'alone';
   /** The number in the menu. It is asked again after events of the feed, so it must not record an access. */

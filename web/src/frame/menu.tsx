@@ -6,7 +6,8 @@ import { hasDesk } from '../pages/desk/cases';
 import { groupWords, words } from './words';
 
 export const allPages = [...new Set([areas.cityPages, areas.todoPages, ...Object.values<Page[]>(areas)].flat())];
-export const isForMember = ({ roles, kinds }: Page) => (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds));
+export const isForMember = ({ roles, kinds, isOffered }: Page) =>
+  (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds)) && (isOffered?.() ?? true);
 export const pageAt = (path: string) => allPages.find((page) => page.path === path && isForMember(page));
 const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && page === pageAt(page.path));
 const isClerk = () => isKind('hospital', 'pharmacy') && session.value?.roles.every((role) => role === 'data_officer');

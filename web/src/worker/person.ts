@@ -40,6 +40,7 @@ export type ShownConsent = {
   classes: string[];
   level_max: number;
   to_ms: number;
+  encounter?: string;
 };
 
 /** The node derives the id from the policies that the consent will serve. */
@@ -51,6 +52,7 @@ export function personConsent(key: Key, { operation, shown, notAfterMs }: Prepar
   mustAgree(terms.purposes.join() === shown.purposes.join(), 'purposes');
   mustAgree(terms.classes.join() === shown.classes.join(), 'classes');
   mustAgree(Number(terms.level_ceiling) === shown.level_max, 'level');
+  mustAgree((terms.encounter ?? undefined) === shown.encounter, 'encounter');
   mustAgree(terms.to === BigInt(shown.to_ms), 'to');
   return key.cosign(operation, 'person', notAfterMs);
 }

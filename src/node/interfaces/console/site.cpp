@@ -139,6 +139,11 @@ std::string ConsoleSite::config_json(bool is_demonstration) const {
   if (!portal.empty() && own && own->is(ledger::InstitutionKind::medical_insurance)) {
     out["phone_portal"] = portal;
   }
+  if (services_.config.region_office) {
+    out["invoices"] = "office";
+  } else if (!services_.config.invoice_office.empty()) {
+    out["invoices"] = "sender";
+  }
   if (is_demonstration) out["demo"] = api::json::parse(demonstration_);
   return out.dump();
 }

@@ -14,10 +14,11 @@
 
 namespace baolian::node::invoices {
 
-Invoices::Invoices(const Services& services, NotificationOutbox& notices, Phones& phones)
+Invoices::Invoices(const Services& services, const PublicContents& contents,
+                   NotificationOutbox& notices, Phones& phones)
     : services_(services), phones_(phones) {
   if (services.config.region_office) {
-    office_.emplace(services);
+    office_.emplace(services, contents);
   } else {
     sender_.emplace(services, notices);
   }
@@ -53,7 +54,7 @@ v1::InvoiceRow Invoices::row_of(const Submission& row, bool is_for_person) const
 
 Result<v1::InvoiceList> Invoices::list_of(std::vector<Submission> rows, const std::string& person,
                                           bool is_for_person) {
-  v1::InvoiceList out{.current = true, .is_office = office_.has_value()};
+  v1::InvoiceList out{.current = true};
   if (sender_) {
     TRY(out.current, sender_->refresh(rows, person));
   }

@@ -16,7 +16,8 @@ namespace baolian::node::invoices {
 class Invoices {
  public:
   /// All arguments outlive this object.
-  Invoices(const Services& services, NotificationOutbox& notices, Phones& phones);
+  Invoices(const Services& services, const PublicContents& contents, NotificationOutbox& notices,
+           Phones& phones);
 
   std::vector<ApiRoute> routes();
 

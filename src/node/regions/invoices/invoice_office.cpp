@@ -37,7 +37,8 @@ UnfiledEncounter stay_of_submission(const Submission& row) {
   return {{}, row.status.stay, row.person, row.admitted_day, row.discharged_day, {}, {}, {}};
 }
 
-std::vector<Obstacle> obstacles_of(const Services& services, const Submission& row) {
+std::vector<Obstacle> obstacles_of(const Services& services, const PublicContents& contents,
+                                   const Submission& row) {
   const ledger::StateReader& state = services.state();
   const UnfiledEncounter stay = stay_of_submission(row);
   const auto filed = claims::claims_of_stay(state, stay.encounter);
@@ -59,6 +60,12 @@ std::vector<Obstacle> obstacles_of(const Services& services, const Submission& r
     if (const auto policy = contracts::find_policy(state, id))
       out.push_back({Lack::premium, policy->insurer(), id});
   }
+  // No claim waits under a policy that pays no ordinary visits.
+  std::erase_if(out, [&](const Obstacle& one) {
+    const auto policy = contracts::find_policy(state, one.policy);
+    return policy && services.store.has(kOrdinaryVisits, stay.encounter) &&
+           VisitCovers{services, contents, {}}.of_policy(*policy) == false;
+  });
   out.resize(std::min<std::size_t>(out.size(), kObstaclesMax));
   return out;
 }
@@ -134,8 +141,9 @@ struct InvoiceOffice::Opened {
   Submission row;
 };
 
-InvoiceOffice::InvoiceOffice(const Services& services)
+InvoiceOffice::InvoiceOffice(const Services& services, const PublicContents& contents)
     : services_(services),
+      contents_(contents),
       submissions_(services.reconciler, {.name = "handed_in_invoices"},
                    std::bind_front(scan_submissions, std::cref(services)),
                    std::bind_front(&InvoiceOffice::reconcile, this)) {
@@ -178,7 +186,8 @@ SubmissionStatus InvoiceOffice::status_of(const Submission& row) const {
     out.stay = {};
   }
   if (!is_sent_back(out.state)) out.reason.clear();
-  if (out.state == SubmissionState::accepted) out.obstacles = obstacles_of(services_, row);
+  if (out.state == SubmissionState::accepted)
+    out.obstacles = obstacles_of(services_, contents_, row);
   return out;
 }
 

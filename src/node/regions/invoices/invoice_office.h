@@ -3,6 +3,7 @@
 /// Threads: safe for concurrent use. Decisions about one submission wait for each other.
 #pragma once
 
+#include "node/claims/common/public_contents.h"
 #include "node/regions/invoices/invoice_messages.h"
 #include "node/regions/invoices/invoices_api.h"
 #include "node/runtime/scheduling/key_locks.h"
@@ -11,8 +12,8 @@ namespace baolian::node::invoices {
 
 class InvoiceOffice {
  public:
-  /// `services` outlives this object. Adds the calls and the task.
-  explicit InvoiceOffice(const Services& services);
+  /// Both arguments outlive this object. Adds the calls and the task.
+  InvoiceOffice(const Services& services, const PublicContents& contents);
 
   /// The chain says whether a bill is reported, because a report can outlast its request.
   SubmissionStatus status_of(const Submission& row) const;
@@ -29,6 +30,7 @@ class InvoiceOffice {
   Result<Next> reconcile(const Hash& id);
 
   const Services& services_;
+  const PublicContents& contents_;
   KeyLocks<Hash> locks_;
   Controller<Hash> submissions_;
 };

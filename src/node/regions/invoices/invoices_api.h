@@ -30,7 +30,6 @@ using HandedInInvoice = Named<"HandedInInvoice", InvoiceRow>;
 RECORD(InvoiceList,
     (std::vector<HandedInInvoice>, invoices, "the newest first"),
     (bool, current, "false: the clearing centre has not answered, so a state may be old"),
-    (bool, is_office, "this node is the clearing centre"),
     (std::optional<Hash>, next, "`after` of the next page"));
 
 RECORD(SubmittedInvoice,

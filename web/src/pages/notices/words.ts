@@ -23,6 +23,7 @@ export const kindWords = defineWords({
   erasure: ['资料删除申请', 'Request for erasure'],
   emergency_access: ['紧急调阅', 'Emergency access'],
   improper_access: ['违规调阅', 'Improper access'],
+  invoice_returned: ['票据已退回', 'Invoice returned'],
   key_registered: ['登记手机或密钥', 'Phone or key registered'],
   key_removed: ['注销手机或密钥', 'Phone or key removed'],
   revoked: ['授权已撤回', 'Consent revoked'],

@@ -4,6 +4,8 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { config, link, type PageProps, type Route, useIdleLock, useLoad } from '../../core';
 import { Brand, ErrorNote, GuideLink, LanguageSwitch, Loaded } from '../../ui';
+import { OwnInvoices } from '../invoices/phone';
+import { words as invoiceWords } from '../invoices/words';
 import { Accesses } from './accesses';
 import { Claims } from './claims';
 import { Consents } from './consents';
@@ -18,6 +20,7 @@ import { tabWords, titleWords, words } from './words';
 
 /** An access appears within five seconds, and most of the 60 requests of a minute remain for the lists. */
 const POLL_MS = 2500;
+const INVOICES = 'invoices';
 const TABS = ['accesses', 'claims', 'policies', 'consents', 'reminders'] as const;
 
 type ScreenProps = { title?: string; back?: string; tabs?: ComponentChildren; children: ComponentChildren };
@@ -65,10 +68,20 @@ function OwnData({ route, revision, person, onLock, children }: OwnDataProps) {
     </nav>
   );
   return (
-    <Screen title={titleWords[tab === 'claims' && claim ? 'claim' : tab]} back={claim && link('my/claims')} tabs={tabs}>
+    <Screen
+      title={titleWords[tab === 'claims' && claim && claim !== INVOICES ? 'claim' : tab]}
+      back={claim && link('my/claims')}
+      tabs={tabs}
+    >
       {children}
       {tab === 'accesses' && <Accesses revision={revision} person={person} />}
-      {tab === 'claims' && <Claims revision={revision} id={claim} />}
+      {tab === 'claims' && claim !== INVOICES && <Claims revision={revision} id={claim} />}
+      {tab === 'claims' && claim === INVOICES && <OwnInvoices revision={revision} />}
+      {tab === 'claims' && !claim && config.invoices === 'sender' && (
+        <a class="button" href={link(`my/claims/${INVOICES}`)}>
+          {invoiceWords.sendOwn}
+        </a>
+      )}
       {tab === 'policies' && <Policies revision={revision} />}
       {tab === 'consents' && <Consents revision={revision} />}
       {tab === 'reminders' && <Reminders of={reminders} />}

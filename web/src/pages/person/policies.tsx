@@ -15,19 +15,21 @@ type Asked = { policy: Policy; offer: NonNullable<Policy['offer']>; all: Policy[
 const named = (zh: string, en: string) => inLanguage([zh, en || zh]);
 const productOf = (one: Policy) => named(one.product_name, one.product_name_en) || shortId(one.product);
 
-function ConsentDialog({ policy, offer, all, onClose }: Asked & { onClose: () => void }) {
+export function ConsentDialog({ policy, offer, all, onClose }: Asked & { onClose: () => void }) {
   const write = useWrite(my);
   const sign = () => write.run((client) => sendConsent(client, policy.policy, offer).then(onClose));
   return (
     <Dialog title={words.consentQuestion(policy.insurer_name)} onClose={onClose}>
       <p>{words.consentText(policy.insurer_name, scopeText(offer), day(offer.to_ms - 1))}</p>
+      {offer.encounter && <p class="strong">{words.onlyThisBill}</p>}
       <p class="soft small">{words.insurerLearns}</p>
       <b>{words.servedPolicies}</b>
       {all
         .filter((one) => offer.policies.includes(one.policy))
         .map((one) => (
           <p key={one.policy}>
-            {productOf(one)} · {words.coverDays(one.from, one.to)} {one.consent_per_stay && words.consentPerStay}
+            {productOf(one)} · {words.coverDays(one.from, one.to)}{' '}
+            {one.consent_per_stay && !offer.encounter && words.consentPerStay}
           </p>
         ))}
       {offer.allows_debit && <p class="warn">{words.allowsDebit}</p>}

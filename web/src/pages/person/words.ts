@@ -212,6 +212,7 @@ export const words = defineWords({
     `本人同意${name}的工作人员和程序调阅本人的${scope}。此前尚未报案的住院也包括在内。授权有效期至 ${last}，可随时撤回。`,
     `Staff and programs of ${name} may read this data of mine: ${scope}. This includes earlier stays that wait for a claim. The consent lasts until ${last}, and I can revoke it at any time.`,
   ],
+  onlyThisBill: ['本授权仅限您提交的这份账单。', 'This consent is only for the bill that you handed in.'],
   servedPolicies: ['适用保单', 'It serves these policies'],
   allowsDebit: ['授权后，待缴保费可从医保个人账户扣缴。', 'The unpaid premium can then be debited from the personal account.'],
 

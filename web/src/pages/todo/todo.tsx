@@ -8,6 +8,7 @@ import { CASE_KINDS, CaseQueue, hasDesk } from '../desk/cases';
 import { ClaimPage } from '../desk/claim_page';
 import { listWords } from '../desk/list_words';
 import { OutcomeOfOrder } from '../desk/payment_outcome';
+import { words as invoiceWords } from '../invoices/words';
 
 /** The feed announces only what is on the chain. */
 const RELOAD_MS = 20_000;
@@ -62,6 +63,13 @@ function WaysOn({ task: { kind, subject, facts }, onDone }: { task: StaffTask; o
         <div>
           <a class="button" href={link(href)}>
             {label}
+          </a>
+        </div>
+      )}
+      {kind === 'invoice_waits' && (
+        <div>
+          <a class="button main" href={link(`invoices/${subject}`)}>
+            {invoiceWords.open}
           </a>
         </div>
       )}
