@@ -337,7 +337,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   TRY(attestor, Attestor::open(services, *notices));
   access_notices.emplace(services, *notices);
   phones.emplace(services, *attestor);
-  handed_in.emplace(services, *notices, *phones);
+  handed_in.emplace(services, *contents, *notices, *phones);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   serve_form_questions(services);

@@ -19,10 +19,11 @@ from support import shifted_clock
 
 WEB = pathlib.Path(__file__).resolve().parents[3] / "web"
 # A story waits for nodes much of its time, and some stop nodes. So each row has its own network, on which its files play in
-# this order. pseudonyms counts enrolments at insurer A; settlement and erasure move the clock, so they are last.
+# this order. pseudonyms counts enrolments at insurer A; settlement and erasure move the clock, and invoices makes a
+# hospital the clearing centre, so they are last.
 NETWORKS = [
     ["administration", "counter", "live", "shell_harness", "shell_login", "verify", "with_portal"],
-    ["audit", "desk", "generated_client", "products", "shell_headers", "shell_safeguards", "welcome"],
+    ["audit", "desk", "generated_client", "products", "shell_headers", "shell_safeguards", "welcome", "invoices"],
     ["access_logs", "pseudonyms", "publishing", "recoding", "visits", "settlement"],
     ["corrections", "emergency", "flags", "laboratory", "tasks", "erasure"],
 ]

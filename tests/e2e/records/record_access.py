@@ -208,6 +208,8 @@ def person_routes(world):
         "POST /v1/counter/cover": Line("/v1/counter/cover", person, (REGISTRAR,), own_body=True),  # the days of cover
         "POST /v1/counter/preview": Line("/v1/counter/preview", world.stay(79, PERSON), (REGISTRAR,), own_body=True),
         **{f"POST /v1/drafts{path}": None for path in ("", "/query", "/*/discard")},  # bill_gate.py
+        **{route: None for route in ("POST /v1/invoices", "GET /v1/invoices", "POST /v1/invoices/find", "GET /v1/invoices/*", "POST /v1/invoices/*/accept",
+                                     "POST /v1/invoices/*/return", "POST /v1/my/invoices", "GET /v1/my/invoices")},  # regions/invoices.py
         # They need protocol version 3: counter.py.
         **{f"POST /v1/{path}": None for path in ("counter/settle", "stays/*/leave", "stays/*/reverse")},
         "GET /v1/regions": Line("/v1/regions", profiles=(REGISTRAR,)),

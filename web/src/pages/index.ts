@@ -16,6 +16,7 @@ export { emergencyPages } from './emergency';
 export { erasurePages } from './erasure';
 export { networkPages } from './explorer';
 export { flagPages } from './flags';
+export { invoicePages } from './invoices';
 export { journalPages } from './journal';
 export { labPages } from './lab';
 export { livePages } from './live';

@@ -16,6 +16,7 @@ export const factWords = defineWords({
   bill_version: ['账单版本', 'Version of the bill'],
   version: ['账单标识', 'Mark of the bill'],
   total: ['合计', 'Total'],
+  handed_in: ['提交机构', 'Handed in at'],
   arrived: ['收到时间', 'Arrived'],
   days: ['就诊日期', 'Days'],
   invoice: ['票据', 'Invoice'],

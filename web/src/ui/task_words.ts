@@ -34,6 +34,7 @@ export const kindWords = defineWords({
   receipt_missing: ['实收金额未登记', "The patient's payment is not recorded"],
   money_due: ['费用未结清', 'Money is due'],
   receipt: ['请核对收退款金额', 'Check this amount'],
+  invoice_waits: ['票据待审核', 'An invoice was handed in'],
   export_rejected: ['参保地未受理账单', 'The home region has not taken the bill'],
   faults_at_home: ['参保地认为账单有疑点', 'The home region has found validation errors'],
 
@@ -113,6 +114,7 @@ export const kindAdvice = defineWords({
     '该金额与应收应退不符，尚未登记。请与收费记录核对。',
     'This is not the amount that is due, so nothing is recorded yet. Compare it with the cash records.',
   ],
+  invoice_waits: ['请查验票据，然后受理或退回。', 'Check the invoice, and accept or return it.'],
   export_rejected: ['请更正账单，或在就诊页面重新发送。', "Correct the bill, or send it again from the stay's page."],
   faults_at_home: [
     '参保地未受理该账单。请更正账单；核实无误的，可确认发送。',
