@@ -103,7 +103,7 @@ TEST_CASE("product json: the members of format 3 survive the file and the chain"
   CHECK(read_product_json(replaced(text, "200000.00", "300000.00")).has_value());  // the total
 
   for (const char* wrong :
-       {"[]", R"(["outpatient"])", R"([""])", R"(["pharmacy_sale", "pharmacy_sale"])"}) {
+       {"[]", R"(["dental"])", R"([""])", R"(["pharmacy_sale", "pharmacy_sale"])"}) {
     refuses(replaced(text, kinds, wrong), Errc::bad_argument, "liabilities[0].reports");
   }
   refuses(replaced(with_terms, R"("confirmed")", R"("yes")"), Errc::bad_argument,

@@ -74,7 +74,7 @@ story('an actuary adds a conditional ratio, a sublimit and a family deductible',
   await check(page, 'design-conditions');
   await press(page, 'Publish as a new product');
   await see(page, 'Hash on the chain');
-  await see(page, 'not settled by basic insurance and class with basic insurance: 60%');
+  await see(page, 'not settled by basic insurance and class "with basic insurance": 60%');
   await see(page, 'out of town and without referral: 80%');
   await see(page, /^grade 3 or grade 2$/);
   await see(page, 'up to 20 paid bills per year');

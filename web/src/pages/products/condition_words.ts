@@ -42,7 +42,7 @@ export const periodWords = defineWords({
 export const conditionWords = defineWords({
   or: ['或', ' or '],
   and: ['，且', ' and '],
-  ofClass: (name: string) => [name, `class ${name}`],
+  ofClass: (name: string) => [name, `class "${name}"`],
   onlyIf: (when: string) => [`，仅限${when}`, `, only if ${when}`],
   caseText: (when: string, ratios: string) => [`${when}：赔付 ${ratios}`, `${when}: ${ratios}`],
   casePreExisting: (ratios: string) => [`，既往症 ${ratios}`, `, pre-existing ${ratios}`],

@@ -77,13 +77,14 @@ function CaseFields({ group, at }: { group: FileGroup; at: number }) {
   const find = (design: Design) => design.groups[group.id - 1]?.cases?.[at] as FileCase;
   const ratios = (['tiers', 'pre_existing_tiers'] as const).flatMap((table) => {
     const ratiosIn = (design: Design) => find(design)[RATIOS_OF[table]] ?? [];
-    return ratiosIn(editing.design).map((_, tier) => {
+    return ratiosIn(editing.design).map((ratio, tier) => {
       const label = designWords.tierRatio(tier + 1);
       return (
         <Entry
           label={table === 'tiers' ? label : designWords.ofPreExisting(label)}
           kind={RATIO}
           {...bind(editing, `${path}/${table}/${tier}`, ratiosIn, tier)}
+          value={ratio}
         />
       );
     });

@@ -35,6 +35,18 @@ function Tiers({ group, mark }: { group: Group; mark: string }) {
   );
 }
 
+const Clauses = ({ title, texts }: { title: string; texts?: string[] }) =>
+  texts?.length ? (
+    <div class="inset clauses">
+      <p class="small soft">{title}</p>
+      <ol>
+        {texts.map((text) => (
+          <li>{text}</li>
+        ))}
+      </ol>
+    </div>
+  ) : null;
+
 function Classes({ terms, chosen, onSelect }: { terms: Terms; chosen: number; onSelect: (id: number) => void }) {
   return (
     <table>
@@ -69,7 +81,6 @@ function Values({ terms, liability, onSelect, children }: ValuesProps) {
   const group = values.groups.find(({ id }) => id === chosen?.group);
   const kinds = (chosen && terms.kinds[values.liabilities.indexOf(chosen)]?.reports) ?? [];
   const sharing = values.liabilities.filter((one) => one.group === group?.id && one.id !== liability);
-  const lines = (texts: string[] = []) => texts.length > 0 && texts.map((text) => <p>{text}</p>);
   const sublimits = file.sublimits?.filter((one) => one.liabilities.includes(liability));
   return (
     <div class="terms">
@@ -98,12 +109,12 @@ function Values({ terms, liability, onSelect, children }: ValuesProps) {
         </tbody>
       </table>
       {group && <Tiers group={group} mark={markOf(nameOf(chosen?.name))} />}
+      <Clauses title={conditionWords.cases} texts={groupOf(file, liability)?.cases?.map((one) => caseText(file, one))} />
+      <Clauses title={conditionWords.sublimits} texts={sublimits?.map((one) => sublimitText(file, one, liability))} />
       {file.classes && children}
       <Facts
         rows={[
           [conditionWords.appliesIf, whenText(file, file.liabilities[liability - 1]?.when)],
-          [conditionWords.cases, lines(groupOf(file, liability)?.cases?.map((one) => caseText(file, one)))],
-          [conditionWords.sublimits, lines(sublimits?.map((one) => sublimitText(file, one, liability)))],
           [words.sharedWith, listed(sharing.map(({ name }) => nameOf(name)))],
           [words.kinds(markOf(nameOf(chosen?.name))), listed(kinds.map((kind) => words[kind])) || words.usualKinds],
           [words.coveredDate, words[values.cover_basis]],
