@@ -419,7 +419,8 @@ std::string filled(const std::string& document) {
                    type_sections<BillDetails, SpecialDisease, Prescription, PublicSettlement,
                                  SettlementTerms, Liability3, LiabilityTerms, Benefit, CodeRange,
                                  DeductibleGroup3, Tier, PolicyTerms, ProductClass, ClassAmount,
-                                 ProductSharer, BothLanguages, CodeList, PublicFile>());
+                                 ProductSharer, BothLanguages, CodeList, PublicFile, BillContext,
+                                 FactValue, Liability4, DeductibleGroup4, GroupCase, Sublimit>());
 }
 
 /// The rows between the markers of a frozen block: number and name.
