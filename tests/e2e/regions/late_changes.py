@@ -5,6 +5,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import network
+from support.bill_facts import product_with_case, with_facts
 from support.network import check
 from support.region_scenes import A, B, BILL, BY_TOWN, BY_TOWN_LATER, SMALLER, TO_HOME, TOWN, Patient, World, expect, play
 from support.settlement_files import text
@@ -112,8 +113,16 @@ def other_person_with_form(w):
     expect(wrong.show(), reversed=True, to_hospital_fen=[0])
 
 
+def facts_reach_the_home(w):
+    """Chengdu has no product of format 4. The clearing centre knows better than the bill that the patient is out of town."""
+    patient = Patient(w, TOWN, product=w.home.net.publish(product_with_case(away=["yes"], settled=["no"]), TOWN))
+    file = w.file(with_facts(patient.bundle(100_000), away="no", settled="no"))
+    expect(patient.run("counter", "preview", file, *TO_HOME), pays_fen=[60_000])
+    expect(patient.run("counter", "settle", file, *TO_HOME, "--wait-ms", 20_000), pays_fen=[60_000])
+
+
 SCENES = [changed_sum, refund_after_lost_answer, refund_after_lost_bill, faults_of_a_later_preview, corrected_days,
-          fall_while_insurer_is_silent, reversal_after_payout_by_bank, other_person_with_form]
+          fall_while_insurer_is_silent, reversal_after_payout_by_bank, other_person_with_form, facts_reach_the_home]
 
 if __name__ == "__main__":
     network.main(lambda _, options: play(lambda *given: World(*given, insurers=1), SCENES, options), first=0)

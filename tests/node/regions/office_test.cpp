@@ -217,6 +217,14 @@ TEST_CASE("an office checks a stranger's bill, and insurers know its invoice", "
   CHECK(!is_taken([](auto& one) { one.discharged_day = 1; }));
   CHECK(!is_taken([](auto& one) { one.invoices[0].total = UINT64_MAX; }));
   CHECK(!is_taken([](auto& one) { one.person.system = "other"; }));
+  CHECK(!is_taken([](auto& one) { one.context.emplace().is_handed_in = true; }));
+
+  contracts::ClaimPayload stated = bill;
+  stated.context = {.facts = {{contracts::BillFact::settled, contracts::FactValue::kYes}}};
+  CHECK(travelling_bill(stated, /*reads_format_4=*/false) == contracts::encode_bill(bill));
+  stated.details.kind = contracts::ReportKind::special_outpatient;
+  stated.context->is_ordinary_visit = true;
+  CHECK(travelling_bill(stated, /*reads_format_4=*/false) == contracts::encode_bill(stated));
 
   const auto compared = [&](const std::string& number) {
     bill.invoices[0].number = number;

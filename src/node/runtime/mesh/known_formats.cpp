@@ -50,7 +50,7 @@ std::vector<std::string> institutions_without_format_4(const Services& services)
 Result<void> check_all_read_format_4(const Services& services, std::string_view what) {
   const std::vector<std::string> names = institutions_without_format_4(services);
   if (names.empty()) return ok();
-  return fail(Errc::bad_argument,
+  return fail(Errc::rejected,
               fmt::format("{} needs format 4, which these institutions have not announced: {}. "
                           "Each of their nodes must run release 0.5 or later, and connect once",
                           what, fmt::join(names, ", ")));

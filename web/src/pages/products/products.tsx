@@ -6,7 +6,7 @@ import { firstDesign } from './design';
 import { Designer, type Draft } from './designer';
 import { KeptDesign } from './kept_design';
 import { PublishList } from './publish';
-import { SharedProduct } from './shared_product';
+import { MissingApprovals, SharedProduct } from './shared_product';
 import { sharingWords } from './sharing_words';
 import { TermsView } from './terms';
 import { words } from './words';
@@ -41,6 +41,7 @@ function Published({ id, version, onFile }: OnFile & { id: string; version?: num
           )}
         </div>
       </Head>
+      {row && <MissingApprovals id={id} version={row} onApproved={shown.reload} />}
       <Loaded of={shown}>
         {({ published, terms, version: number }) =>
           terms ? (
@@ -127,7 +128,12 @@ function ProductList({ onFile, onDraft }: OnFile & { onDraft: (draft: Draft) => 
             { title: words.product, cell: (row) => <span class={row.isNewest ? 'strong' : ''}>{nameOf(row.name)}</span> },
             {
               title: words.version,
-              cell: (row) => <span class={`chip ${row.isNewest ? 'accent' : ''}`}>{words.versionNumber(row.version)}</span>,
+              cell: (row) => (
+                <span class="row">
+                  <span class={`chip ${row.isNewest ? 'accent' : ''}`}>{words.versionNumber(row.version)}</span>
+                  {row.sharers.some((one) => !one.approved) && <span class="chip warn">{sharingWords.awaitsApproval}</span>}
+                </span>
+              ),
             },
             { title: words.insurer, cell: (row) => row.publisher_name },
             { title: words.coverStarts, class: 'nowrap', cell: (row) => `${row.from} – ${row.to}` },

@@ -27,13 +27,15 @@ const checkList = (file_base64: string) => api.post('/v1/catalog/check', { body:
 type Props = {
   /** Undefined while the design is checked, or has a fault. */
   checked?: PostAnswer<'/v1/products/check'>;
-  isShared: boolean;
+  sharers: number;
   lists: ListFile[];
   letter: string;
   follows?: string;
 };
 
-function PublishAs({ checked, isShared, lists, letter, follows, products }: Props & { products: Product[] }) {
+function PublishAs({ checked, sharers, lists, letter, follows, products }: Props & { products: Product[] }) {
+  // More than four co-insurers approve the product after it is published.
+  const needsFile = sharers > 0 && sharers <= 4;
   const [target, setTarget] = useState(follows ?? '');
   const write = useWrite();
   // Undefined until the node has refused the version for that reason.
@@ -57,7 +59,7 @@ function PublishAs({ checked, isShared, lists, letter, follows, products }: Prop
       }
       const body = { content_base64: checked?.content_base64 ?? '', product: earlier?.product, version: nextVersion(earlier) };
       const asked = { body: { ...body, change_cover_basis: changesBasis } };
-      if (!isShared) {
+      if (!needsFile) {
         const published = await client.post('/v1/products', asked).catch(explainBasis);
         await discardPublished(body.content_base64, lists);
         return go(`products/${published.product}`, { version: body.version });
@@ -75,12 +77,12 @@ function PublishAs({ checked, isShared, lists, letter, follows, products }: Prop
       )}
       {changesBasis !== undefined && <Checkbox label={words.changeBasis} value={changesBasis} onChange={setChangesBasis} />}
       <WriteButton write={write} disabled={!checked} onClick={publish}>
-        {isShared ? sharingWords.saveForSharers : text}
+        {needsFile ? sharingWords.saveForSharers : text}
       </WriteButton>
       {/* The last attempt may have had other terms than the form has now. */}
       <WriteState
         write={{ ...write, retry: () => void (checked && publish()) }}
-        done={isShared && sharingWords.savedForSharers}
+        done={needsFile && sharingWords.savedForSharers}
       />
       <p class="small soft">{words.aboutPublishing}</p>
     </div>

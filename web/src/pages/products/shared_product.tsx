@@ -1,9 +1,9 @@
 // A product that insurers share. The file is that of `baolian product publish --output`, `approve` and `send`.
 
 import { useState } from 'preact/hooks';
-import { api, badInput, config, go, hasRole, memberKey, notAfter, useLoad, useWrite } from '../../core';
+import { api, badInput, config, go, hasRole, listed, memberKey, notAfter, useLoad, useWrite } from '../../core';
 import { Dialog, Facts, FileButton, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
-import { checkProduct, hoursOf, mayWrite, nameOf, percent, readJson, saveJson, signedName } from './data';
+import { checkProduct, hoursOf, mayWrite, nameOf, percent, readJson, saveJson, signedName, type Version } from './data';
 import { sharingWords as words } from './sharing_words';
 import { TermsView } from './terms';
 import { words as termWords } from './words';
@@ -110,6 +110,33 @@ function Registration(opened: Opened) {
         </>
       )}
     </>
+  );
+}
+
+/** More than four co-insurers sign no file. Each approves the published version. */
+export function MissingApprovals({ id, version, onApproved }: { id: string; version: Version; onApproved: () => void }) {
+  const write = useWrite();
+  const missing = version.sharers.filter((one) => !one.approved);
+  const own = missing.find((one) => one.institution === config.institution);
+  const approve = () =>
+    write.run(async (client) => {
+      await client.post('/v1/products/{id}/approve', { path: { id }, body: { version: version.version } });
+      onApproved();
+    });
+  if (missing.length === 0) return null;
+  return (
+    <Panel title={words.awaitsApproval} padded>
+      <p>{words.approvalsMissing(listed(missing.map(({ name }) => name)))}</p>
+      {own && !hasRole('data_officer', 'compliance') && <Notice>{words.whoSigns}</Notice>}
+      {own && hasRole('data_officer', 'compliance') && (
+        <div class="row">
+          <WriteButton write={write} onClick={approve}>
+            {words.approve(percent(own.share))}
+          </WriteButton>
+        </div>
+      )}
+      <WriteState write={write} />
+    </Panel>
   );
 }
 

@@ -30,6 +30,12 @@ export const sharingWords = defineWords({
     `已签字并保存文件。请交回主承保公司，在 ${hours} 小时内发布。`,
     `Signed and saved. Return the file to the lead insurer, who publishes it within ${plural(hours, 'hour')}.`,
   ],
+  awaitsApproval: ['待共保公司确认', 'Awaits approval'],
+  approvalsMissing: (names: string) => [
+    `以下共保公司确认本版本后，方可办理参保：${names}。`,
+    `Nobody can be enrolled until these co-insurers have approved this version: ${names}.`,
+  ],
+  approve: (share: string) => [`确认条款：承担赔付的 ${share}`, `Approve: bear ${share} of the payouts`],
 
   lists: ['医院、药品和疾病目录', 'Lists of hospitals, drugs and diseases'],
   aboutLists: [
