@@ -300,6 +300,7 @@ def administration_routes(world):
         "GET /v1/products/*/enrolment": Line(f"/v1/products/{world.product}/enrolment"),
         "GET /v1/products/*/statistics": Line(f"/v1/products/{world.product}/statistics", may_fail=True),
         "POST /v1/products/registration": Line("/v1/products/registration", {"content_base64": "e30="}, may_fail=True),
+        "POST /v1/products/*/approve": Line(f"/v1/products/{world.product}/approve", {"version": 1}, may_fail=True),
         "POST /v1/products/check": Line("/v1/products/check", {"file_base64": "e30="}),
         "POST /v1/products/simulate": Line("/v1/products/simulate", {"products": [], "bills": []}, may_fail=True),
         "POST /v1/policies/query": Line("/v1/policies/query", {"person": {"value": PERSON}}),

@@ -137,7 +137,7 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
             {answer?.errors.map(FileFault)}
             <Publish
               checked={answer?.terms ? answer : undefined}
-              isShared={Boolean(design.sharers?.length)}
+              sharers={design.sharers?.length ?? 0}
               lists={lists.filter(({ name }) => listFilesOf(design).includes(name))}
               letter={letter}
               follows={draft.follows}
