@@ -68,7 +68,7 @@ class YearSums:
         self.allowances = Allowances()
 
     def room(self, product: Product, liability: int, limit: int) -> int:
-        return min(limit - self.granted[liability], product.total_limit - self.granted.total())
+        return max(0, min(limit - self.granted[liability], product.total_limit - self.granted.total()))
 
 
 def bed_days(cover: Policy, bill: Bill) -> int:

@@ -44,7 +44,7 @@ Case with_entries(Case one, RulingEntries entries) {
 Decision audited(Case one) {
   Decision out = one.decide();
   one.accumulators = out.before;
-  CHECK(encode(one.decide()) == encode(out));
+  CHECK((encode(one.decide()) == encode(out)));
   return out;
 }
 
@@ -89,8 +89,8 @@ TEST_CASE("engine 6: a value can select a liability that needs a further fact") 
 
 TEST_CASE("engine 6: only the missing fact lets a bill be accepted") {
   const Case one = conditional();
-  for (const RulingEntries& entries : {RulingEntries{}, RulingEntries{.facts = {kAway}},
-                                       RulingEntries{.expenses = {{1, 500 * kYuan}}}}) {
+  for (const RulingEntries& entries :
+       {RulingEntries{}, RulingEntries{.expenses = {{1, 500 * kYuan}}}}) {
     const Case ruled = with_entries(one, entries);
     CHECK(check_ruling(ruled.input()).error().context.contains("settled"));
     CHECK(asked(ruled) == std::vector{BillFact::settled});
@@ -99,6 +99,7 @@ TEST_CASE("engine 6: only the missing fact lets a bill be accepted") {
   CHECK(check_ruling(ruled.input()));
   CHECK(audited(ruled).granted() == 600 * kYuan);
   CHECK(std::ranges::contains(facts_of(ruled.decide()), kUnsettled));
+  SECTION("a fact that no term names") { ruled.ruling->entries.facts.push_back(kAway); }
   SECTION("both values") { ruled.ruling->entries.facts.push_back(kSettled); }
   SECTION("the class") { ruled.ruling->entries.facts.push_back({BillFact::premium_class, 1}); }
   SECTION("another verdict") { ruled.ruling->verdict = ReviewDecision::decline; }

@@ -173,7 +173,7 @@ TEST_CASE("code map, product: content hashes are of the canonical bytes", "[adju
   CHECK(product_content_hash(other) != product_content_hash(product));
 }
 
-TEST_CASE("product: a policy has at most 16 accumulators", "[adjudication]") {
+TEST_CASE("product: more than 16 accumulators need format 4", "[adjudication]") {
   Product product = full_indemnity();
   const Liability one = product.liabilities[0];
   product.liabilities.clear();
@@ -181,11 +181,10 @@ TEST_CASE("product: a policy has at most 16 accumulators", "[adjudication]") {
     product.liabilities.push_back(one);
     product.liabilities.back().id = i;
   }
-  const auto checked = check_product(product);
-  REQUIRE_FALSE(checked.has_value());
-  CHECK(checked.error().context.find("more than 16") != std::string::npos);
-  product.liabilities.back().decider = Decider::person;
   CHECK(check_product(product).has_value());
+  CHECK(product.needs_format_4());
+  product.liabilities.back().decider = Decider::person;
+  CHECK_FALSE(product.needs_format_4());
 }
 
 TEST_CASE("rule 0: the kind, and what a bureau confirmed", "[adjudication]") {

@@ -573,6 +573,14 @@ TEST_CASE("rule: lists and the history need answers", "[adjudication]") {
   CHECK(accepted.reasons == Reasons{{ReasonCode::pre_existing, 0}});
 }
 
+TEST_CASE("rule: a missing fact waits for an adjuster", "[adjudication]") {
+  Case one = in_engine_4(full_indemnity(), bill_of(1'000 * kYuan));
+  one.engine = 6;
+  one.product.liabilities[0].when = {{BillFact::away, FactValue::kNo}};
+  check_waits(one, Outcome::needs_person,
+              {{ReasonCode::fact_unknown, std::to_underlying(BillFact::away)}});
+}
+
 TEST_CASE("decision: every reason was reached by the tests before this one", "[adjudication]") {
   if (seen().size() < 2) return;  // run alone
   for (std::uint16_t i = 0; i < enum_names(ReasonCode{}).size(); ++i) {

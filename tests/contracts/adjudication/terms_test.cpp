@@ -500,8 +500,8 @@ TEST_CASE("terms: content of another node is checked", "[engine4][terms]") {
   refuses(ratios, "every liability", [](Product& p) { p.policies.classes[0].limits = {{1, 0}}; });
   refuses(ratios, "below 1", [](Product& p) { p.policies.sharers = {{"a", ~0U}, {"b", 1}}; });
   Product crowded = ratios;  // only a file can have so many: the encoding has no room for them
-  crowded.policies.sharers = {{"a", 1}, {"b", 1}, {"c", 1}, {"d", 1}, {"e", 1}};
-  CHECK(check_product(crowded).error().context.find("at most 4") != std::string::npos);
+  crowded.policies.sharers = std::vector<ProductSharer>(kProductSharersMax + 1, {"a", 1});
+  CHECK(check_product(crowded).error().context.find("at most 31") != std::string::npos);
   refuses(ratios, "twice", [](Product& p) { p.policies.sharers = {{"a", 1}, {"A", 1}}; });
   const Product benefits = with_benefits();
   refuses(benefits, "above 0", [](Product& p) { p.liabilities[1].terms.benefit->amount = 0; });
