@@ -25,10 +25,12 @@ std::uint32_t period_of(SublimitPeriod per, std::uint32_t day) {
   return per == SublimitPeriod::day ? day : 0;
 }
 
-bool takes_a_charge(const DecisionInput& input, const AssembledBill& bill, const DateFinding& dates,
+bool has_an_expense(const DecisionInput& input, const AssembledBill& bill, const DateFinding& dates,
                     std::size_t index) {
   const Liability& liability = input.product.liabilities[index];
   if (liability.terms.benefit) return benefit_by_terms(input, bill, liability) > 0;
+  const auto entered = entered_expense(input, liability.id);
+  if (entered > 0U && entered != kExpenseToCount) return true;
   return std::ranges::any_of(charges_under(input, bill, index),
                              [&](std::size_t item) { return !dates.excludes(item); });
 }
@@ -130,7 +132,7 @@ std::set<BillFact> missing_facts(const DecisionInput& input, const AssembledBill
   };
   for (std::size_t l = 0; l < product.liabilities.size(); ++l) {
     const Liability& liability = product.liabilities[l];
-    if (!takes_a_charge(input, bill, dates, l)) continue;
+    if (!has_an_expense(input, bill, dates, l)) continue;
     examine(liability.when);
     for (const Sublimit& one : product.sublimits) {
       if (one.limits(liability.id)) examine(one.when);
