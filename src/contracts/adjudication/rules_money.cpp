@@ -101,8 +101,12 @@ std::uint64_t whole_expense(const Decision& decision) {
 bool uphold_expenses(const DecisionInput& input, Decision& decision) {
   Decision upheld = *input.settlement.standing;
   upheld.engine = input.engine;
+  // The standing facts can select other sublimits. An auditor needs their sums for this comparison.
+  add_sublimit_sums(input.product, input.accumulators, decision.before);
+  for (const AccumulatorValue& one : decision.before.values) {
+    if (!decision.after.has(one.id)) decision.after.set(one.id, one.amount);
+  }
   upheld.before = decision.before;
-  add_sublimit_sums(input.product, input.accumulators, upheld.before);
   if (!pay_lines_again(input, upheld)) return false;
   if (whole_expense(decision) >= whole_expense(upheld) && decision.granted() >= upheld.granted()) {
     return false;
