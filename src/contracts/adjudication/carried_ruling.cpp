@@ -263,8 +263,10 @@ std::optional<Ruling> carried_ruling(const DecisionInput& earlier, const Decisio
       !out.entries.facts.empty() && now != known_facts(earlier.payload, 0) &&
       now != known_facts(earlier.payload, 0, out.entries.facts))
     return std::nullopt;
+  DecisionInput ruled = input;
+  ruled.ruling = out;  // its facts select the same liabilities in both versions
   const ComparedBill from(earlier);
-  const ComparedBill to(input);
+  const ComparedBill to(ruled);
   if (!from.is_computable() || !to.is_computable()) return std::nullopt;
   const auto is_unchanged = [&](const RecognizedExpense& one) {
     return from.items_of(one.liability) == to.items_of(one.liability);
@@ -277,7 +279,6 @@ std::optional<Ruling> carried_ruling(const DecisionInput& earlier, const Decisio
                     move_entries(from, to, out.entries.item_classes) &&
                     move_entries(from, to, out.entries.refused_items);
   if (!fits) return std::nullopt;
-  DecisionInput ruled = input;
   ruled.ruling = out;
   const bool holds = check_ruling(ruled) && (input.engine < 5 || has_same_grounds(earlier, ruled));
   return holds ? std::optional(out) : std::nullopt;

@@ -32,7 +32,8 @@ std::uint64_t used_in_period(const Sublimit& one, std::uint16_t number, const Ac
   return out;
 }
 
-/// The items whose expense the sublimit limits, from the last item of the highest invoice.
+/// The items whose expense the sublimit limits: those of class C, then the others, each from the
+/// last item of the highest invoice.
 std::vector<std::size_t> limited_items(const DecisionInput& input, const AssembledBill& bill,
                                        const DateFinding& dates, const Sublimit& sublimit) {
   std::vector<std::size_t> out;
@@ -49,30 +50,46 @@ std::vector<std::size_t> limited_items(const DecisionInput& input, const Assembl
   }
   const std::vector<std::size_t> order = invoice_order(input.payload);
   std::ranges::stable_sort(out, std::greater(), [&](std::size_t i) {
-    return std::ranges::find(order, bill.items[i].item->invoice);
+    return std::pair(bill.items[i].catalogue_class == CatalogueClass::c,
+                     std::ranges::find(order, bill.items[i].item->invoice));
   });
   return out;
 }
 
-/// Moves what the items have above `most` into `excess`, first from class C. Returns: how much.
-std::int64_t cut_items(const AssembledBill& bill, const std::vector<std::size_t>& items,
-                       std::int64_t most, std::vector<std::int64_t>& excess) {
-  const auto left_of = [&](std::size_t i) { return bill.items[i].signed_amount() - excess[i]; };
-  const auto is_outside = [&](std::size_t i) {
-    return bill.items[i].catalogue_class == CatalogueClass::c;
+/// Moves what the items have above `most` into `excess`, in their order. Returns: how much.
+///
+/// No cut takes what a return or discount takes too, or the bill would count more than `most`. So
+/// it leaves at least 0 of each invoice's liability, of each class in that, and of each code.
+std::int64_t cut_items(const DecisionInput& input, const AssembledBill& bill,
+                       const std::vector<std::size_t>& items, std::int64_t most,
+                       std::vector<std::int64_t>& excess) {
+  struct OfClass {
+    std::int64_t left = 0;
+    std::map<std::vector<CodedValue>, std::int64_t> codes;
   };
+  struct OfLiability {
+    std::int64_t left = 0;
+    std::map<bool, OfClass> classes;
+  };
+  std::map<std::pair<std::size_t, std::size_t>, OfLiability> liabilities;
+  const auto sums_of = [&](const BillItem& one) {
+    OfLiability& whole = liabilities[{one.item->invoice, liability_of(input, one)}];
+    OfClass& part = whole.classes[one.catalogue_class == CatalogueClass::c];
+    return std::array{&whole.left, &part.left, &part.codes[one.codes]};
+  };
+  const auto left_of = [&](std::size_t i) { return bill.items[i].signed_amount() - excess[i]; };
   std::int64_t all = 0;
-  std::int64_t outside = 0;
   for (const std::size_t i : items) {
     all += left_of(i);
-    if (is_outside(i)) outside += left_of(i);
+    for (std::int64_t* const sum : sums_of(bill.items[i])) *sum += left_of(i);
   }
   if (all <= most) return 0;
-  const std::int64_t of_outside = std::clamp<std::int64_t>(outside, 0, all - most);
-  std::array<std::int64_t, 2> to_cut{all - most - of_outside, of_outside};
+  std::int64_t rest = all - most;
   for (const std::size_t i : items) {
-    std::int64_t& rest = to_cut[is_outside(i) ? 1 : 0];
-    const std::int64_t part = std::clamp<std::int64_t>(left_of(i), 0, rest);
+    const auto sums = sums_of(bill.items[i]);
+    const std::int64_t part = std::min({rest, left_of(i), *sums[0], *sums[1], *sums[2]});
+    if (part <= 0) continue;
+    for (std::int64_t* const sum : sums) *sum -= part;
     excess[i] += part;
     rest -= part;
   }
@@ -89,7 +106,8 @@ std::vector<std::int64_t> excess_of_items(const DecisionInput& input, const Asse
     const std::uint64_t units = one.per == SublimitPeriod::bed_day ? bed_days(input) : 1;
     const auto most =
         static_cast<std::int64_t>(std::min<WideAmount>(WideAmount{one.most} * units, kExpenseMax));
-    const std::int64_t cut = cut_items(bill, limited_items(input, bill, dates, one), most, out);
+    const std::int64_t cut =
+        cut_items(input, bill, limited_items(input, bill, dates, one), most, out);
     if (cut == 0) continue;
     findings.step(kExpenseRule, TraceResult::applied,
                   {{"sublimit", number_of(input.product, one)}, {"most", most}, {"cut", cut}});
