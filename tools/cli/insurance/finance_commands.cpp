@@ -112,6 +112,8 @@ Result<void> run_finance_report(Context& context, const MonthEndOptions& options
   if (report["is_complete"] != true) context.exit = Exit::failed;
   show(context, Result<json>(std::move(report)), [&](const json& shown) {
     print_filled(shown, "Month end {month}. Claims that were open or changed: {claims:d}\n");
+    if (number_at(shown, "invoices") > 0)
+      print_filled(shown, "Submitted invoices, amount unknown: {invoices:d}\n");
     for (const json& one : shown["products"])
       print_product_month(one, text_at(shown, "currency"), options.language);
     if (in.workbook) fmt::print("\nWorkbook: {}\n", input::printable(options.output));

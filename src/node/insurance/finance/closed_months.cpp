@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "node/claims/hospital/invoices/submissions.h"
+
 namespace baolian::node::finance {
 namespace {
 
@@ -27,6 +29,20 @@ Result<std::vector<ClaimId>> claims_to_close(const Services& services, std::uint
   std::ranges::sort(out);
   out.erase(std::ranges::unique(out).begin(), out.end());
   return out;
+}
+
+Result<std::uint64_t> open_invoices(const Services& services, TimeMs end) {
+  std::uint64_t out = 0;
+  for (std::optional<Hash> after;;) {
+    TRY(const auto rows, services.store.scan(kSubmissions, after, kRowsAtOnce));
+    for (const auto& [id, row] : rows) {
+      const invoices::SubmissionStatus& status = row.status;
+      const bool is_open = invoices::is_undecided(status.state) || status.decided_at >= end;
+      if (status.sender == services.self && status.sent_at < end && is_open) ++out;
+      after = id;
+    }
+    if (rows.size() < kRowsAtOnce) return out;
+  }
 }
 
 class Closing {
@@ -134,8 +150,13 @@ Result<std::vector<MonthSums>> close_months(const Services& services,
     }
     const MonthSums& before = out.empty() ? none : out.back();
     TRY(MonthSums sums, Closing(services, month, before).run(step));
-    sums.premiums =
-        stored ? stored->premiums : premiums[premiums.size() - 1 - (last - month)].sums();
+    if (stored) {
+      sums.premiums = stored->premiums;
+      sums.invoices = stored->invoices;
+    } else {
+      sums.premiums = premiums[premiums.size() - 1 - (last - month)].sums();
+      TRY(sums.invoices, open_invoices(services, end_of(services, month)));
+    }
     sums.is_final = before.is_final && std::ranges::all_of(sums.checks, [](const auto& one) {
                       return one.countersigned.has_value();
                     });

@@ -177,6 +177,7 @@ struct MonthSums {
   std::vector<CellAmounts> cells{};
   std::vector<YearPremium> premiums{};
   std::vector<ProductCheck> checks{};
+  std::uint64_t invoices = 0;
 
   FIELDS(MonthSums){
       FIELD(month, "since 1970-01"),
@@ -184,6 +185,7 @@ struct MonthSums {
       FIELD(cells, at_most(UINT32_MAX), "of all claims until the month's end, ascending"),
       FIELD(premiums, at_most(UINT32_MAX), "ascending"),
       FIELD(checks, at_most(UINT32_MAX), "ascending"),
+      FIELD(invoices, "that this insurer had handed in, and that the office had not decided"),
   };
 };
 

@@ -58,6 +58,7 @@ RECORD(MonthEndReport,
     (std::string, currency, "ISO 4217"),
     (bool, is_complete, "no product has `incomplete_months`"),
     (std::uint64_t, claims, "rows of the register"),
+    (std::uint64_t, invoices, "handed in here and not yet reported: amount and product unknown"),
     (std::vector<ProductMonth>, products, "that have a policy or a claim"));
 
 RECORD(MonthEndProgress,

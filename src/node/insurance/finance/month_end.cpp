@@ -38,6 +38,7 @@ Result<v1::MonthEndReport> month_report(const Services& services, const PublicCo
                                         const std::optional<ProductId>& only) {
   v1::MonthEndReport out{contracts::civil_month_text(months.back().month),
                          services.genesis.currency, /*is_complete=*/true};
+  out.invoices = months.back().invoices;
   std::map<ProductId, std::uint64_t> rows;
   for (const YearPremium& one : months.back().premiums) rows[one.product] = 0;
   for (const ProductCheck& one : months.back().checks) rows[one.product] = one.claims;

@@ -8,6 +8,7 @@
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
 #include "formats/fhir/json_tree.h"
+#include "formats/input/table_cells.h"
 #include "node/insurance/pricing/bill_table.h"
 
 namespace baolian::node::finance {
@@ -91,6 +92,19 @@ Error without_references() {
   return fail(Errc::bad_argument,
               "the statement has no references, and amounts alone match nothing; export it with "
               "the bank's reference (流水号), or name that column, as in --columns reference=C");
+}
+
+Result<input::Sheet> open_statement(std::string_view bytes, const std::string& name,
+                                    const input::TableChoices& choices) {
+  const input::TableRules rules{
+      .choices = choices, .meanings = statement_meanings(), .limits = {.lines = 1'000'000}};
+  TRY(input::Sheet sheet, input::Sheet::of_bytes(bytes, name, is_statement_heading, rules));
+  if (sheet.heading() || choices.columns.empty()) return sheet;
+  // The user names the columns because their titles are unknown.
+  const auto has_titles = [](const std::vector<std::string>& cells) {
+    return cells.size() > 1 && !std::ranges::contains(cells, "") && !input::has_digit(cells);
+  };
+  return input::Sheet::of_bytes(bytes, name, has_titles, rules);
 }
 
 class StatementColumns {
@@ -191,10 +205,7 @@ std::vector<std::string_view> statement_meanings() {
 Result<Statement> read_statement(std::string_view bytes, const std::string& name,
                                  const input::TableChoices& choices, std::uint32_t month,
                                  int utc_offset_minutes, unsigned minor_digits) {
-  TRY(input::Sheet sheet,
-      input::Sheet::of_bytes(
-          bytes, name, is_statement_heading,
-          {.choices = choices, .meanings = statement_meanings(), .limits = {.lines = 1'000'000}}));
+  TRY(input::Sheet sheet, open_statement(bytes, name, choices));
   StatementColumns columns(sheet, minor_digits);
   TRY(columns.check());
   Statement out;

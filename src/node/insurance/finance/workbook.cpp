@@ -72,6 +72,10 @@ class MonthSheets {
         book_.add(with_sums({name_of(one), part.name, percent(part.share_ppm)}, part.sums));
     }
     book_.add({});
+    if (report_.invoices > 0) {
+      book_.add({say("待受理票据（金额未知）", "Submitted invoices, amount unknown"),
+                 Figure{static_cast<std::int64_t>(report_.invoices)}});
+    }
     book_.add({say("月份", "Month"), report_.month});
     book_.add({say("币种", "Currency"), report_.currency});
     for (const v1::ProductMonth& one : report_.products) {
