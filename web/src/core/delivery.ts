@@ -8,7 +8,7 @@ export const REPEAT_MS = 1000;
 
 /** These POSTs change nothing but the record of accesses. Every other one is a write. */
 const QUESTIONS = [
-  /\/(query|check|_?search|find|lookup|preview|simulate|registration|details|options|proposal|payers|cover|lines|original)$/,
+  /\/(query|check|_?search|find|lookup|preview|simulate|registration|details|options|proposal|payers|cover|lines|original|reconcile)$/,
   /^\/v1\/audit\/(?!orders$)/,
   /^\/v1\/claims\/[^/]+\/recompute$/,
   /^\/v1\/my\/(keys$|claims\/|consents\/|policies\/)/,

@@ -53,16 +53,21 @@ export function download(name: string, content: string | Uint8Array, type = 'app
   setTimeout(() => URL.revokeObjectURL(href), 10_000);
 }
 
+export function downloadBase64(name: string, base64: string) {
+  const content = atob(base64);
+  download(
+    name,
+    new Uint8Array(content.length).map((_, at) => content.charCodeAt(at)),
+  );
+}
+
 const FILE_STARTS = { pdf: '%PDF', png: '\x89PNG', jpg: '\xff\xd8', tif: 'II*', zip: 'PK\x03' };
 
 /** A record has no file name, so its first bytes give the extension. */
 export function downloadRecord(name: string, base64: string) {
-  const content = atob(base64);
+  const content = atob(base64.slice(0, 8));
   const [extension = 'txt'] = Object.entries(FILE_STARTS).find(([, start]) => content.startsWith(start)) ?? [];
-  download(
-    `${name}.${extension}`,
-    Uint8Array.from(content, (byte) => byte.charCodeAt(0)),
-  );
+  downloadBase64(`${name}.${extension}`, base64);
 }
 
 function csvCell(value: string | number): string {

@@ -306,7 +306,7 @@ lossyStory('an adjuster resumes the payouts after a restore', async () => {
   assert.equal((await net.get('insurer-b-adjuster', '/v1/status')).recovering, false);
 });
 
-// It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.
+// It uses the payouts of the first story. No later story runs a command, because commands keep the old time.
 lossyStory('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
   await net.call('interfaces.console_stories.move_to_next_month');
   const page = await signIn(CLERK, '#/accounts');
@@ -342,4 +342,25 @@ lossyStory('a hospital confirms the money of a month, and a regulator does so fo
   await see(officer, 'The month is settled');
   await press(page, 'Monthly accounts');
   await row(page, /四明.*Settled.*10,000.00/).waitFor();
+});
+
+// It closes the month that the story before it has left.
+story('an adjuster reads the month end, saves its workbook and compares a bank statement', async () => {
+  const page = await signIn(ADJUSTER, '#/month-end');
+  const month = await page.getByLabel('Month').inputValue();
+  await row(page, /All 100.00%/).waitFor();
+  const paid = await row(page, new RegExp(`^${month}`)).textContent();
+  await press(page, 'With payable and pending');
+  assert.notEqual(await row(page, new RegExp(`^${month}`)).textContent(), paid, 'the account was settled a month later');
+  const file = await saveBy(page, 'Download the workbook');
+  assert.ok(readFileSync(file, 'latin1').includes('xl/worksheets/sheet4.xml'));
+  const table = `交易日期,流水号,借方发生额,贷方发生额,交易状态\n${month}-28,BANK-0072,23400.00,,成功\n${month}-28,FEE-1,5.00,,成功\n${month}-28,X,9.00,,失败\n`;
+  expectError(page, /400/);
+  await page
+    .getByLabel('Choose a statement')
+    .setInputFiles({ name: 'bank.csv', mimeType: 'text/csv', buffer: Buffer.from(table) });
+  await press(page, 'Only rows that say 成功');
+  await row(page, /Booked in another month BANK-0072 2 23,400.00 23,400.00/).waitFor();
+  await row(page, /Only in the statement FEE-1 3 5.00/).waitFor();
+  await check(page, 'month-end');
 });
