@@ -417,6 +417,8 @@ def routes(world):
         # They need protocol version 3: accounts.py.
         "GET /v1/accounts/*/*": None,
         "POST /v1/accounts/*/*/confirm": None,
+        # They need a month that is over: month_end.py.
+        **{route: None for route in ("GET /v1/finance/report", "GET /v1/finance/register", "POST /v1/finance/reconcile")},
         **administration_routes(world),
         **audit_routes(world),
         **person_routes(world),

@@ -15,6 +15,7 @@ export { deskPages } from './desk';
 export { emergencyPages } from './emergency';
 export { erasurePages } from './erasure';
 export { networkPages } from './explorer';
+export { monthEndPages } from './finance';
 export { flagPages } from './flags';
 export { invoicePages } from './invoices';
 export { journalPages } from './journal';
