@@ -12,7 +12,9 @@ def state_facts(bundle, facts):
 
 
 def publish_million(net):
-    return net.publish(bundles.product("million-medical"))
+    """With its first class alone, so that an enrolment need not name one."""
+    terms = bundles.product("million-medical")
+    return net.publish(terms | {"classes": terms["classes"][:1]})
 
 
 def report(net, number, person, items, basic=0, facts=None):

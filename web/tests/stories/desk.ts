@@ -409,3 +409,30 @@ story('a queue of 10,000 cases opens with its first page and keeps few rows in t
   });
   assert.ok((await page.locator('[data-row]').count()) <= 200);
 });
+
+story('an adjuster enters the fact that a bill lacks', async () => {
+  const person = net.newPerson();
+  await net.enrol([person], 'insurer-a', await net.call('support.desk_stays.publish_million'));
+  const items = [['手术费', 25000, 'A', 'X1']];
+  const { claim } = (await net.call('support.desk_stays.report', ++lastStay, person, items, 0, { away: 'no' })).claims[0];
+  await reaches(claim, 'in_review');
+  const page = await signIn(ADJUSTER, `#/claims/${claim}`);
+  await page.getByRole('radio', { name: /^settled by basic insurance.*15,000\.00/ }).waitFor();
+  await see(page, 'local');
+  assert.ok(await button(page, /^Sign/).isDisabled());
+  await select(page, 'not settled by basic insurance');
+  await see(page, 'Special terms apply, because basic insurance did not settle the bill');
+  await page.getByLabel('Reason').fill('已向医院核实');
+  await check(page, 'claim-fact');
+  await button(page, 'More').click();
+  await page.getByLabel('The bill states: local').selectOption('away=yes');
+  expectError(page, /400.*options/);
+  await button(page, 'Compute the payout').click();
+  await see(page, /no term of the product depends on the fact/i);
+  await button(page, 'More').click();
+  await page.getByLabel('The bill states: local').selectOption('away=no');
+  await button(page, 'Compute the payout').click();
+  await button(page, 'Sign: pay CNY 9,000.00').click();
+  await see(page, 'The decision is on the chain');
+  await see(page, 'Entered: not settled by basic insurance');
+});

@@ -38,6 +38,7 @@ export const claimWords = defineWords({
   covered: ['责任内费用', 'Covered'],
   byTiers: ['按免赔额与比例', 'By deductible and tiers'],
   payout: ['赔付', 'Paid'],
+  entered: (facts: string) => [`理赔员认定：${facts}`, `The adjuster entered: ${facts}`],
   because: (reason: string) => [`原因：${reason}`, `Reason: ${reason}`],
   holds: (n: number) => [`与链上一致，${n} 项核对全部通过`, `Agrees with the chain in all ${n} checks`],
   holdsInPart: (n: number, what: string) => [

@@ -3,6 +3,7 @@
 import { amount, dayTime, language, listed, money, type PostAnswer, shortId, signed, wordFor } from '../../core';
 import { Linked, NodeText, Notice, Panel, Table } from '../../ui';
 import { reasonTexts } from '../../verify/reasons';
+import { billFactsText } from '../desk/bill_facts';
 import { checkText, claimWords, rulingWords } from './claim_words';
 
 type Escrow = PostAnswer<'/v1/audit/claims/{id}/escrow'>;
@@ -57,6 +58,10 @@ function OneDecision({ decision }: { decision: Decision }) {
             <b>{wordFor(rulingWords, ruling.verdict)}</b> {ruling.reason}
           </p>
         )}
+        {ruling?.facts && <p>{claimWords.entered(billFactsText(ruling.facts))}</p>}
+        {decision.terms?.map((one) => (
+          <p>{one[`text_${language.value}`]}</p>
+        ))}
         {decision.reasons?.map(({ code }) => (
           <p>{claimWords.because(reasonTexts(code)[language.value])}</p>
         ))}

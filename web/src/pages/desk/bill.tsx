@@ -2,8 +2,9 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { amount, count, currency, dayRange, listed, money, wordFor } from '../../core';
+import { amount, count, currency, dayRange, inLanguage, listed, money, wordFor } from '../../core';
 import { Height, Panel } from '../../ui';
+import { billFactsText } from './bill_facts';
 import { Button } from './claim_list';
 import { bearerWords, classWords, words } from './claim_words';
 import { correctionWords, kindWords } from './correction_words';
@@ -94,6 +95,14 @@ export const Dotted = ({ of, class: look }: { of: ComponentChildren[]; class: st
   </p>
 );
 
+/** What a bill says about itself beyond items and amounts. */
+export const contextOf = ({ kind, handed_in, facts = [] }: Pick<Look['bill'], 'kind' | 'handed_in' | 'facts'>) =>
+  [
+    kindWords[kind as keyof typeof kindWords],
+    handed_in && correctionWords.handedIn,
+    ...facts.map((one) => billFactsText([one])),
+  ].filter(Boolean);
+
 export function Bill({ look, payout }: Props) {
   const { bill } = look;
   const [most, setMost] = useState(FIRST_ITEMS);
@@ -107,7 +116,7 @@ export function Bill({ look, payout }: Props) {
         class="soft small"
         of={[
           bill.bill_version > 1 && correctionWords.version(bill.bill_version),
-          kindWords[bill.kind as keyof typeof kindWords],
+          ...contextOf(bill),
           bill.interim && correctionWords.interim,
           bill.department,
           diagnoses && `${words.diagnoses} ${diagnoses}`,
@@ -170,6 +179,9 @@ export function Shares({ look, payout }: Props) {
               </li>
             ))}
           </ul>
+          {payout.terms?.map((one) => (
+            <p class="small">{inLanguage([one.text_zh, one.text_en])}</p>
+          ))}
           <dl class="desk-facts">
             <div>
               <dt>{words.paidBefore}</dt>
@@ -180,7 +192,9 @@ export function Shares({ look, payout }: Props) {
               .map((one) => (
                 <div key={one.liability}>
                   <dt>{words.deductibleOf(liabilityMark(look, one.liability))}</dt>
-                  <dd>{amount(one.deductible_fen)}</dd>
+                  <dd>
+                    {amount(payout.lines.find((line) => line.liability === one.liability)?.deductible_fen ?? one.deductible_fen)}
+                  </dd>
                 </div>
               ))}
           </dl>

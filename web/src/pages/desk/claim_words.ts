@@ -91,6 +91,12 @@ export const words = defineWords({
   confirmNote: ['账单已计入保单年度，不能追加赔付', 'The policy year has counted this bill, so nothing can be added'],
   reason: ['理由（被保险人会在通知书中读到）', 'Reason (the person reads it in the letter)'],
   whichPaper: ['需要什么材料（被保险人会在通知书中读到）', 'Which document (the person reads it in the letter)'],
+  whichFacts: [
+    '赔付取决于账单未载明的情况，请核实后选择',
+    'The payout depends on facts that the bill does not state. Which are true?',
+  ],
+  factsEntered: (facts: string) => [`人工认定：${facts}`, `Entered: ${facts}`],
+  insteadOf: (fact: string) => [`账单载明：${fact}`, `The bill states: ${fact}`],
   whichDiagnosis: (code: string) => [`诊断 ${code} 应认定为哪一项？`, `What does the diagnosis ${code} mean?`],
   excludedCandidate: ['属于责任免除，不予赔付', 'The product excludes it: decline'],
   paysExcluded: ['属于责任免除，但本次仍予赔付', 'The product excludes it: pay nevertheless'],

@@ -50,6 +50,8 @@ export const correctionWords = defineWords({
   itemNumber: (n: number) => [`当时的第 ${n} 项`, `Item ${n} of that version`],
   signWhole: (sum: string, change: string) => [`签字：共赔付 ${sum}（${change}）`, `Sign: ${sum} in all (${change})`],
   stays: ['复核不会减少已认定的费用', 'A review never lowers the accepted expense'],
+  handedIn: ['零星报销票据', 'invoice handed in'],
+  nothingStated: ['未载明', 'nothing stated'],
   interim: ['中途结算', 'interim bill'],
   registration: (number: string) => [`特病登记 ${number}`, `special disease ${number}`],
   prescription: (number: string) => [`处方 ${number}`, `prescription ${number}`],
@@ -87,6 +89,7 @@ export const changeWords = defineWords({
 
 export const kindWords = defineWords({
   special_outpatient: ['特病门诊', 'special outpatient visit'],
+  outpatient: ['普通门急诊', 'ordinary visit'],
   pharmacy_sale: ['药店购药', 'pharmacy sale'],
   therapy_course: ['治疗疗程', 'therapy course'],
 });

@@ -20,6 +20,7 @@ import {
   wordFor,
 } from '../../core';
 import { Loaded, Notice, Panel, Select, TextField, WriteButton, WriteState } from '../../ui';
+import { contextOf } from './bill';
 import { Button } from './claim_list';
 import { words as claimWords, classWords } from './claim_words';
 import { changeWords, correctionWords as words } from './correction_words';
@@ -69,7 +70,9 @@ function Changes({ of }: { of: Compared }) {
   const [showsAll, setShowsAll] = useState(false);
   const { before, after, items } = of;
   const [daysBefore, daysAfter] = [before, after].map((one) => dayRange(one.admitted, one.discharged));
+  const [factsBefore, factsAfter] = [before, after].map((one) => contextOf(one).join(' · ') || words.nothingStated);
   const others = [
+    ...(factsBefore === factsAfter ? [] : [`${factsBefore} → ${factsAfter}`]),
     ...(daysBefore === daysAfter ? [] : [`${daysBefore} → ${daysAfter}`]),
     ...of.diagnoses.map((one) => `${words.diagnosis} ${one.code} · ${wordFor(changeWords, one.change)}`),
   ];

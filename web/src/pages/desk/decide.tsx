@@ -161,7 +161,11 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       load.reload();
       throw badInput(words.sumChanged);
     }
-    confirmDoubts(proposal.doubts, ['earlier_ruling', 'refusal_after_payer', 'class_overridden', ...LATE_DOUBTS], shownDoubts);
+    confirmDoubts(
+      proposal.doubts,
+      ['earlier_ruling', 'refusal_after_payer', 'class_overridden', 'fact_overridden', ...LATE_DOUBTS],
+      shownDoubts,
+    );
     onSigned({ outcome: await signDecision(client, look, proposal, selected), payout: { ...selected, ruling } });
   };
   // "Try again" would sign what was selected before the change.

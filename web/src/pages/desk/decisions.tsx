@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { amount, api, count, dayTime, inLanguage, money, signed, useLoad, wordFor } from '../../core';
 import { Facts, Height, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
+import { billFactsText } from './bill_facts';
 import { Button } from './claim_list';
 import { choiceWords, words } from './claim_words';
 import { causeWords, correctionWords } from './correction_words';
@@ -53,6 +54,10 @@ export function Verdict({ look, payout }: { look: Look; payout: Payout & { numbe
         <b>{title}</b>
         <span class="desk-lines">
           <Lines look={look} lines={payout.lines} />
+          {ruling?.facts && <span class="small">{words.factsEntered(billFactsText(ruling.facts))}</span>}
+          {payout.terms?.map((one) => (
+            <span class="soft small">{inLanguage([one.text_zh, one.text_en])}</span>
+          ))}
           {ruling?.expenses.map((one) => (
             <span class="small">{words.expenseEntered(liabilityName(look, one.liability), money(one.amount_fen))}</span>
           ))}

@@ -65,6 +65,7 @@ export const shortReasons = defineWords({
   prescriber_not_listed: ['处方机构不在指定名单', 'prescriber not listed'],
   item_not_listed: ['项目不在指定目录', 'item not listed'],
   risk_flag: ['风控拦截', 'stopped by a risk rule'],
+  fact_unknown: ['账单缺少就医情况', 'a fact is not stated'],
   outside_cover: ['不在保障期内', 'outside the cover'],
   in_waiting_period: ['等待期内', 'waiting period'],
   dates_reversed: ['出入院日期颠倒', 'dates reversed'],

@@ -27,7 +27,7 @@ export type Signable = NonNullable<Look['selected']>;
 export type Payout = Omit<Signable, 'persons_needed' | 'letter_zh' | 'letter_en'>;
 export type Ruling = NonNullable<Payout['ruling']>;
 export type Entries = Pick<Ruling, 'item_classes' | 'refused_items' | 'expenses'>;
-export type Selection = Entries & { verdict: string; answers: string[]; diagnoses?: string[] };
+export type Selection = Entries & { verdict: string; answers: string[]; diagnoses?: string[]; facts?: string[] };
 
 export const NOTHING_SELECTED: Selection = { verdict: 'accept', answers: [], item_classes: [], refused_items: [], expenses: [] };
 
@@ -63,8 +63,9 @@ export const liabilityMark = (look: Look, id: number) =>
   /^[A-Z]{1,2}\d+/.exec(liabilityName(look, id))?.[0] ?? liabilityName(look, id);
 
 /** The doubts that no question names, and that the selection leaves. */
-export function otherDoubts({ doubts, questions, selected }: Look) {
+export function otherDoubts({ doubts, questions, selected, fact_choices }: Look) {
   const asked = questions.some((one) => one.what !== 'bill') ? ['class_unknown', 'liability_by_person', 'history_unknown'] : [];
+  if (fact_choices) asked.push('fact_unknown');
   const gone = selected?.persons_needed === 1 ? ['payout_large'] : [];
   return doubts.filter(({ code }) => !asked.includes(code) && !gone.includes(code));
 }

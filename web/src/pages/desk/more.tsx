@@ -2,16 +2,18 @@
 
 import { useState } from 'preact/hooks';
 import { amount, currency, parseAmount, wordFor } from '../../core';
-import { Dialog, Form, Notice, Table, TextField } from '../../ui';
+import { Dialog, Form, Notice, Select, Table, TextField } from '../../ui';
 import { type Item, itemAmount, itemsOf } from './bill';
+import { billFactsText, factOptions } from './bill_facts';
 import { classWords, words } from './claim_words';
 import { listWords } from './list_words';
-import { type Entries, type Look, nameOf } from './model';
+import { type Entries, type Look, nameOf, type Selection } from './model';
 
 /** Typed texts by the number of an item or a liability. */
-export type TypedEntries = Record<keyof Entries, Map<number, string>>;
+export type TypedEntries = Record<keyof Entries, Map<number, string>> & { facts: string[] };
 
-export const typedOf = (entries: Entries): TypedEntries => ({
+export const typedOf = (entries: Selection): TypedEntries => ({
+  facts: entries.facts ?? [],
   item_classes: new Map(entries.item_classes.map((one) => [one.item, one.class])),
   refused_items: new Map(entries.refused_items.map((one) => [one.item, one.reason])),
   expenses: new Map(entries.expenses.map((one) => [one.liability, amount(one.amount_fen)])),
@@ -80,11 +82,25 @@ function ItemEntries({ look, classes, refusals }: { look: Look; classes: Texts; 
   );
 }
 
+/** For a fact that the bill states wrongly. */
+function StatedFact({ stated, typed, onType }: Props & { stated: string }) {
+  const [name = ''] = stated.split('=');
+  const others = typed.facts.filter((one) => !one.startsWith(`${name}=`));
+  return (
+    <Select
+      label={words.insteadOf(billFactsText([stated]))}
+      value={typed.facts.find((one) => !others.includes(one)) ?? stated}
+      onChange={(fact) => onType({ ...typed, facts: fact === stated ? others : [...others, fact] })}
+      options={factOptions(name)}
+    />
+  );
+}
+
 type Props = {
   look: Look;
   typed: TypedEntries;
   onType: (typed: TypedEntries) => void;
-  onEnter: (entries: Entries) => void;
+  onEnter: (entries: Entries & { facts: string[] }) => void;
   onClose: () => void;
 };
 
@@ -97,6 +113,7 @@ export function More(props: Props) {
   const isAboveBill = expenses.filled.reduce((sum, [, text]) => sum + (parseAmount(text) ?? 0), 0) > look.bill.total_fen;
   const enter = () => {
     onEnter({
+      facts: props.typed.facts,
       item_classes: classes.filled.map(([item, text]) => ({ item, class: text })),
       refused_items: refusals.filled.map(([item, reason]) => ({ item, reason })),
       expenses: expenses.filled.map(([liability, text]) => ({ liability, amount_fen: parseAmount(text) ?? 0 })),
@@ -117,6 +134,9 @@ export function More(props: Props) {
               onChange={(text) => expenses.set(one.liability, text)}
               error={wrong.includes(one.liability) && words.badAmount}
             />
+          ))}
+          {look.bill.facts?.map((one) => (
+            <StatedFact key={one} {...props} stated={one} />
           ))}
         </div>
         {isAboveBill && <Notice tone="bad">{words.aboveBill}</Notice>}

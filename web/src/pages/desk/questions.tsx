@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { amount, currency, wordFor } from '../../core';
 import { NodeText } from '../../ui';
+import { billFactsText } from './bill_facts';
 import { choiceWords, words } from './claim_words';
 import { correctionWords } from './correction_words';
 import {
@@ -49,8 +50,10 @@ function choiceText(look: Look, { what, items, liability }: Question, choice: st
   return words.belongsNot(liabilityMark(look, liability), other && !further.length ? liabilityName(look, other) : '');
 }
 
+const FACTS_GROUP = 'facts';
+
 type OptionProps = {
-  group: number;
+  group: number | string;
   title: string;
   sum: string;
   checked: boolean;
@@ -72,7 +75,7 @@ function Option({ group, title, sum, checked, onSelect, children }: OptionProps)
 type Props = { look: Look; selection: Selection; select: (selection: Selection) => void };
 
 /** The verdicts that make all questions needless. */
-function OtherVerdicts({ look, selection, select, group }: Props & { group: number }) {
+function OtherVerdicts({ look, selection, select, group }: Props & Pick<OptionProps, 'group'>) {
   const option = (verdict: string) => ({
     group,
     checked: selection.verdict === verdict,
@@ -133,12 +136,39 @@ function Candidates({ look, selection, select, index, children }: Props & { inde
   );
 }
 
+/** The ways to enter the facts that the terms need and the bill lacks. */
+function FactChoices({ look, selection, select, children }: Props & { children: ComponentChildren }) {
+  return (
+    <fieldset aria-label={words.whichFacts}>
+      <div class="title">
+        <h2>{words.whichFacts}</h2>
+        <span class="soft small">{words.payoutIn(currency())}</span>
+      </div>
+      {look.fact_choices?.map(({ facts, payout, obstacle, has_questions }) => (
+        <Option
+          key={facts.join()}
+          group={FACTS_GROUP}
+          title={billFactsText(facts)}
+          sum={payout ? amount(grantOf(payout)) : '–'}
+          checked={selection.verdict === 'accept' && facts.every((one) => selection.facts?.includes(one))}
+          // Other facts can have other questions.
+          onSelect={() => select({ ...selection, verdict: 'accept', answers: [], facts })}
+        >
+          {has_questions && <span class="small">{words.furtherQuestions}</span>}
+          {payout ? <Lines look={look} lines={payout.lines} /> : <NodeText of={obstacle} />}
+        </Option>
+      ))}
+      {children}
+    </fieldset>
+  );
+}
+
 export function Questions(props: Props) {
   const { look, selection, select } = props;
   const all: Question[] = look.questions.length ? look.questions : [{ what: 'bill', items: [], liability: 0, choices: [] }];
   const ambiguous = look.ambiguous_diagnoses ?? [];
-  // Choosing a diagnosis accepts the bill.
-  const questions = all.filter(({ what }) => what !== 'bill' || !ambiguous.length);
+  // Choosing a diagnosis or a fact accepts the bill.
+  const questions = all.filter(({ what }) => what !== 'bill' || !(ambiguous.length || look.fact_choices));
   const answer = (index: number, choice: string) =>
     select({
       ...selection,
@@ -147,6 +177,11 @@ export function Questions(props: Props) {
     });
   return (
     <>
+      {look.fact_choices && (
+        <FactChoices {...props}>
+          {!questions.length && !ambiguous.length && <OtherVerdicts {...props} group={FACTS_GROUP} />}
+        </FactChoices>
+      )}
       {ambiguous.map((_, index) => (
         <Candidates {...props} index={index}>
           {!questions.length && index === ambiguous.length - 1 && <OtherVerdicts {...props} group={-1 - index} />}
