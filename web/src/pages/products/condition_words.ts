@@ -14,7 +14,7 @@ export const factNames = defineWords({
   class: ['参保人群', 'Class'],
 });
 
-const valueNames = defineWords({
+export const valueNames = defineWords({
   settled_no: ['未经医保结算', 'not settled by basic insurance'],
   settled_yes: ['经医保结算', 'settled by basic insurance'],
   basic_paid_no: ['统筹支付为 0', 'the basic pool paid nothing'],
