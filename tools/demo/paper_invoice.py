@@ -36,6 +36,6 @@ def play(story: Story, home: Network, wait_until: Callable[[str, Callable[[], ob
         story.tell(f"{yuan(one['pays_fen']):>10}  {one['insurer_name']}, by bank")
     again = hand_in("insurer-b")
     refusal = home.ask(OFFICE, "invoice", "accept", again, *accept, check=False) or {}
-    expect(refusal.get("code") == "invoice_already_reported", f"the second submission got {refusal}")
+    expect(refusal.get("node_code", refusal.get("code")) == "invoice_already_reported", f"the second submission got {refusal}")
     home.ask(OFFICE, "invoice", "return", again, "--reason", "该票据已报销")
     story.conclude("One submission reached both insurers. Handed in again at the other insurer, the invoice was refused.")

@@ -79,7 +79,7 @@ class Desk:
         return self.city.wait("all insurers decide", lambda: (split := self.city.ask(f"{node}-registrar", f"/v1/stays/{encounter}"))["complete"] and split)
 
     def by_bank(self, node, claim):
-        return [one["amount_fen"] for one in self.city.ask(f"{node}-adjuster", f"/v1/payments?claim={claim}")["payments"] if one["state"] == "paid" and one["amount_fen"]]
+        return [one["amount_fen"] for one in self.city.ask(f"{node}-adjuster", f"/v1/payments?claim={claim}")["payments"] if one["state"] in ("paid", "posted") and one["amount_fen"]]
 
     def overpaid(self, node):
         return {one["claim"]: one["overpayment_fen"] for one in self.net.cli(f"{node}-adjuster", "claim", "overpayments")["overpayments"]}
@@ -93,7 +93,7 @@ class Desk:
 
 
 def refused(answer, code, words=""):
-    check(answer.get("code") == code and words in answer["message"], answer)
+    check(answer.get("node_code", answer.get("code")) == code and words in answer["message"], answer)
 
 
 def bad_input(desk):
@@ -139,8 +139,7 @@ def absent_office(desk):
 def paid_by_bank(desk, invoice):
     """The first insurer pays 80 % above 5,000.00 a year, and the second one half of what is left."""
     for number, day, total, public in ((1, "02-09", 7000, 3000), (2, "04-22", 9000, 5000)):
-        reported = desk.city.ask(f"{HOSPITAL}-registrar", "/v1/discharges", stay(CHILD, day, total, public, number))
-        desk.decided(reported["discharges"][0]["encounter"], HOSPITAL)
+        desk.decided(desk.city.settle(HOSPITAL, stay(CHILD, day, total, public, number))["stay"], HOSPITAL)
     refused(desk.accept(invoice, stay(CHILD, "04-22", 9000, 5000, 2), fine=None), "invoice_already_reported")
     wrong_sum = stay(CHILD, "08-14", 6000, 2500, 3)
     bundles.resources(wrong_sum, "Claim")[0]["item"][0]["net"]["value"] = 600
@@ -173,7 +172,7 @@ def paid_once(desk):
              for index, one in enumerate(twins)]
     answers = sorted((desk.net.answer_of(call) for call in calls), key=lambda one: one[0])
     check(answers[0][0] == 200 and answers[1][1].get("code") == "invoice_already_reported", answers)
-    total = desk.decided(answers[0][1]["encounter"])["total_fen"] // 100
+    total = 7000 + twins.index(answers[0][1]["invoice"])
     desk.city.wait("it is paid", lambda: desk.by_bank(FIRST, answers[0][1]["claims"][0]))
 
     # Its hospital reports the invoice. It then reports an equal bill of that day without a code, with another number and other items.
@@ -239,6 +238,18 @@ def corrections(desk, row):
     check(not net.cli(CLERK, "account", "list")["accounts"], "no money went through the clearing centre")
 
 
+def expired(desk, days, reversed_one):
+    scans = lambda invoice: desk.city.ask(CLERK, f"/v1/invoices/{invoice}")["scans"]  # noqa: E731
+    accepted = next(one["invoice"] for one in desk.city.ask(CLERK, "/v1/invoices")["invoices"] if one["state"] == "accepted")
+    check(scans(reversed_one), "the scans stay for 30 days")
+    days.go_to(date(2026, 10, 5))
+    desk.net.cli(CLERK, "invoice", "show", accepted, "--output", desk.net.root / "scans")  # its block shows that the time has come
+    desk.net.kill(OFFICE)
+    desk.city.start(OFFICE)
+    desk.city.wait("the scans are deleted", lambda: not scans(reversed_one))
+    check(scans(accepted), "those of an accepted invoice stay for corrections")
+
+
 def restored_office(desk):
     """The backup lacks a submission that was accepted."""
     net, folder = desk.net, desk.net.directory / "nodes" / OFFICE
@@ -275,6 +286,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             erased(desk, paid_once(desk))
             consents(desk)
             corrections(desk, row)
+            expired(desk, days, row["invoice"])
             restored_office(desk)
         finally:
             city.close(options.keep)

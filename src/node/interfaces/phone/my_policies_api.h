@@ -73,7 +73,7 @@ struct PrepareMyConsent {
   };
   RECORD(In,
       (PolicyId, policy, "id of the policy", .place = Place::path),
-      (std::optional<EncounterId>, encounter, "as in the offer", .place = Place::query));
+      (std::optional<EncounterId>, encounter, "as in the offer"));
   using Out = PreparedForPhone;
 };
 

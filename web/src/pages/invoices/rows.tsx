@@ -37,7 +37,7 @@ export function useInvoices(person: string, waiting = false) {
     async (page) => {
       const answer = await (person
         ? api.post('/v1/invoices/find', { body: { person: { value: person } } })
-        : api.get('/v1/invoices', { query: { waiting, ...page } }));
+        : api.get('/v1/invoices', { query: { waiting: waiting ? 1 : 0, ...page } }));
       setCurrent(answer.current);
       return { rows: answer.invoices, next: answer.next };
     },

@@ -24,7 +24,7 @@ export async function sendRequest(client: Client, request: Request, id: string) 
 export async function sendConsent(client: Client, id: string, shown: ShownConsent) {
   const { to_sign: operation } = await my.post('/v1/my/policies/{id}/consent', {
     path: { id },
-    query: { encounter: shown.encounter },
+    body: { encounter: shown.encounter },
   });
   await send(client, operation, await ownKey.sign('personConsent', { operation, shown, notAfterMs: notAfter() }));
 }
