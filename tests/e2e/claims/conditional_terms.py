@@ -12,7 +12,7 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from support import network
-from support.desk_stays import state_facts
+from support.bill_facts import with_facts
 from support.network import ACCEPT, bundles, check
 from support.settlement_files import Json, fen
 from support.settlement_network import City, bill, calendar, person_number
@@ -88,7 +88,7 @@ class Insured:
         out = bill(f"S{self.numbers.setdefault(name, next(NUMBERS))}", self.number, step)
         if kind == "outpatient":
             bundles.resources(out, "Encounter")[0]["extension"][-1]["valueCode"] = kind
-        return state_facts(out, facts) if facts else out
+        return with_facts(out, **facts)
 
     def report(self, name: str, items: int | list[tuple[str, str, int]], public: int, pays: str | None, kind: str = "inpatient_discharge",
                days: int | None = None, **facts: str) -> None:
@@ -146,6 +146,8 @@ def not_settled(with_basic: Insured, without: Insured) -> None:
     with_basic.report("03-05", 50000, 0, "24000", settled="no")
     without.report("03-05", 50000, 0, "40000", settled="no")
     without.report("05-05", 1000, 0, "1000")
+    (payer,) = without.city.ask(CLERK, "/v1/counter/preview", without.bundle("06-05", 500, 0, "outpatient", 0, {}))["payers"]
+    check((payer["state"], payer["pays_fen"]) == ("agreed", 0) and "no ordinary visits" in payer["reason"], payer)
     check((with_basic.terms("03-05"), without.terms("03-05")) == ([("case", 1, None)], []), "only class 0 has the case")
 
 
@@ -246,6 +248,13 @@ def visits(one: Insured) -> None:
     check(one.terms("02-12") == [("sublimit", 3, 20_000)], "the month's limit applied")
 
 
+def visit_takes_place_of_later_one(one: Insured) -> None:
+    one.numbers["02-03 earlier"] = next(NUMBERS)
+    one.report("02-03", 250, 0, "120", "outpatient")
+    one.city.confirm(CLERK, f"/v1/stays/{one.stays['02-03']['stay']}/leave", {"paid_fen": 13_000})
+    one.report("02-03 earlier", 300, 0, "40", "outpatient")  # 160, less the 120 that are no longer due
+
+
 def bed_fee(one: Insured, manual: Insured) -> None:
     first = [("1109", "A", 3000), ("X1", "A", 17000)]
     one.report("03-11", first, 12000, "6300", days=10)
@@ -285,7 +294,8 @@ def test(_network: object, options: argparse.Namespace) -> None:
                        second_signature_and_correction: [million()], two_insurers: [twice],
                        family: [Insured(city, ids["family"], family="F1") for _ in range(3)]}
             stories |= {story: [Insured(city, ids[name]) for name in names] for story, *names in (
-                (out_of_town, "away"), (hospital_grade, "grade"), (visits, "visits"), (bed_fee, "bed", "manual bed"), (special_drugs, "drugs"))}
+                (out_of_town, "away"), (hospital_grade, "grade"), (visits, "visits"), (bed_fee, "bed", "manual bed"), (special_drugs, "drugs"),
+                (visit_takes_place_of_later_one, "visits"))}
             days.go_to(date(2026, 9, 20))
             with ThreadPoolExecutor(3) as pool:
                 played = {story.__name__: pool.submit(story, *persons) for story, persons in stories.items()}

@@ -2,13 +2,8 @@
 
 import json
 
+from support.bill_facts import with_facts
 from support.network import bundles
-
-
-def state_facts(bundle, facts):
-    parts = [{"url": name, "valueCode": value} for name, value in facts.items()]
-    bundles.resources(bundle, "Encounter")[0].setdefault("extension", []).append({"url": bundles.EXTENSIONS + "bill-facts", "extension": parts})
-    return bundle
 
 
 def publish_million(net):
@@ -24,8 +19,7 @@ def report(net, number, person, items, basic=0, facts=None):
     payment = next(one for one in claim["extension"] if one["url"] == bundles.PAYMENT_URL)
     payment["extension"] = [{"url": part, "valueMoney": {"value": value, "currency": "CNY"}}
                             for part, value in (("basic-pool", basic), ("cash", claim["total"]["value"] - basic))]
-    if facts:
-        state_facts(stay, facts)
+    with_facts(stay, **facts or {})
     file = net.root / f"desk-stay-{number}.json"
     file.write_text(json.dumps(stay), encoding="utf-8")
     return net.cli("hospital-a-registrar", "discharge", file, fine=None)["discharges"][0]
