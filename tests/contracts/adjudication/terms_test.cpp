@@ -429,6 +429,11 @@ TEST_CASE("terms: the highest benefit of a bill", "[engine4][terms]") {
   CHECK(highest(stay(100, "C34")) == 3'000 * kYuan);
   CHECK(highest(stay(100, "J18")) == 0);
   CHECK(highest(cancelled()) == 0);
+  // An adjuster can overrule a fact that the bill states.
+  for (Liability& one : policy.product.liabilities) one.when = {{BillFact::away, FactValue::kNo}};
+  ClaimPayload away = stay(100, "C34");
+  away.context = BillContext{{{BillFact::away, FactValue::kYes}}};
+  CHECK(highest(away) == 3'000 * kYuan);
   policy.product.policies.classes = {{0, {"低", "low"}}};
   policy.product.policies.classes[0].limits = {{2, 70 * kYuan}};
   CHECK(highest(stay(100, "S72", 45)) == 70 * kYuan);

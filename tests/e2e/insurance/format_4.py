@@ -56,6 +56,8 @@ def play(city: City, old_program: Path) -> None:
     plain = net.publish(bundles.product("full-indemnity"), INSURER)
     stays = [Stay(city, hospital, number).enrol(plain) for number, hospital in enumerate((NEW, OLD), 1)]
     for stay in stays:
+        preview = city.ask(f"{stay.hospital}-registrar", "/v1/counter/preview", stay.file(settled="no"))
+        check([one["pays_fen"] for one in preview["payers"]] == [FULL], f"an insurer of 0.4 answers a preview: {preview}")
         stay.settles("an insurer of 0.4 pays a bill that states facts", 1, FULL, settled="no")
 
     restart(city, INSURER)
