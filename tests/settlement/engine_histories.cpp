@@ -32,7 +32,7 @@ Id id_named(const std::string& name) {
 
 std::int64_t signed_fen(std::uint64_t amount) { return static_cast<std::int64_t>(amount); }
 
-/// Decides as the adjusters do who know `known`. They enter only the facts that the engine asks for.
+/// Decides as adjusters do who know `known`. They enter only the facts that the engine asks for.
 Decision decide_with_facts(DecisionInput& input, const FactValues& known) {
   Decision out = decide(input);
   std::vector<FactValues> choices = fact_choices(input);

@@ -15,7 +15,7 @@ def when(**facts: object) -> Json:
 
 def products() -> dict[str, Json]:
     def terms(name: str, deductible: Json, kind: str, *liabilities: Json, **members: object) -> tuple[str, Json]:
-        listed = [liability(number, "whole_bill", 1, 1_000_000, reports=[kind]) | one for number, one in enumerate(liabilities or [{}], 1)]
+        listed = [liability(number, "whole_bill", 1, 1_000_000, reports=[kind]) | one for number, one in enumerate(list(liabilities) or [{}], 1)]
         return name, product(name, 20, 1_000_000, [deductible], listed, **members)
 
     def only(code: str) -> Json:
