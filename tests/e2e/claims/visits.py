@@ -71,7 +71,7 @@ def expect(net, number, **values):
         return all(found.get(name) == value for name, value in (values | {"complete": True}).items())
 
     try:
-        wait_for(f"visit {number} has {values}", 60, is_right, 0.2)
+        wait_for(f"visit {number} has {values}", 40, is_right, 0.2)
     except network.Failed as failed:
         raise network.Failed(f"{failed}: {found}") from None
 
@@ -107,13 +107,15 @@ def daily_limits_at_the_counter(net):
 
 
 def other_products_pay_nothing(net):
+    rules = {"name": {"zh": "抽查", "en": "sample"}, "sample": "1", "rules": []}  # it refers every other claim
+    net.cli("insurer-b-compliance", "risk", "publish", file_of(net, rules))
     bundle = visit(BOTH, "04-01", 300)
     preview = net.cli(CLERK, "counter", "preview", file_of(net, bundle))
     check(preview["complete"] and preview["patient_pays_fen"] == 14_000, f"the preview: {preview}")
     split = settle(net, bundle)
     check(split["complete"] and sorted(one["pays_fen"] for one in split["payers"]) == [0, 16_000], f"only the cover for visits pays: {split}")
     claim = min(split["payers"], key=lambda one: one["pays_fen"])["claim"]
-    decision = net.cli("insurer-b-adjuster", "claim", "decision", claim)
+    decision = net.cli("insurer-b-adjuster", "claim", "explain", claim)
     check("kind_not_covered" in json.dumps(decision), f"the reason: {decision}")
     net.cli(CLERK, "counter", "reverse", split["number"])
     expect(net, split["number"], reversed=True, visit=True, patient_pays_fen=0)
@@ -145,7 +147,7 @@ def visits_without_cover(net):
 def product_is_away(net):
     contents = net.data("hospital-a") / "contents"
     contents.rename(net.root / "contents")
-    answer = net.cli(CLERK, "discharge", file_of(net, bundle := visit(WAITING, "04-01", 300)), "--timeout", 8, fine=None)
+    answer = net.cli(CLERK, "discharge", file_of(net, bundle := visit(WAITING, "04-01", 300)), fine=(1, 3, 4, 5))
     (net.root / "contents").rename(contents)
     check("cannot tell yet" in answer.get("message", ""), f"the visit is neither dropped nor reported: {answer}")
     number = bundles.resources(bundle, "Encounter")[0]["identifier"][0]["value"]
@@ -163,9 +165,9 @@ def national_calls(net):
     number = send(net, calls_of(OF_CALLS, 4))["encounter"]
     expect(net, number, pays_fen=3_200, paid_fen=14_000, by_bank_fen=3_200)
     check(send(net, calls_of(OF_CALLS, 6))["corrected"], "a further invoice makes the next version")
-    expect(net, number, pays_fen=17_600, paid_fen=32_000, bill_version=2, receipt_missing=False, due_now_fen=0)
+    expect(net, number, pays_fen=17_600, paid_fen=32_000, bill_version=2, receipt_missing=False, to_hospital_fen=14_400, due_now_fen=-14_400)
     send(net, calls_of(OF_CALLS, 10))
-    expect(net, number, granted_fen=11_200, total=34_000, receipt_missing=True)
+    expect(net, number, granted_fen=11_200, total=34_000, refund_unconfirmed=True)
     faults = send(net, calls_of(OF_CALLS, 8), fine=(3,))["faults"]
     check([one["code"] for one in faults] == ["earlier_version"], f"a late file: {faults}")
 
