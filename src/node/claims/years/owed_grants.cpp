@@ -170,12 +170,15 @@ Result<std::shared_ptr<const YearView>> OwedGrants::year_of(const PolicyId& poli
   const auto has_policy = [&](const auto& one) {
     return std::ranges::count(one->policies, policy) > 0;
   };
+  auto before = std::make_shared<const YearView>();
   {
     const MutexLock lock(mutex_);
     const auto found = std::ranges::find_if(recent_, has_policy);
     if (found != recent_.end() && (*found)->fingerprint == fingerprint) return *found;
+    if (found != recent_.end()) before = *found;
   }
-  TRY(OpenedYear opened, open_policy_year(services_, contents_, policy, periods, fingerprint));
+  TRY(OpenedYear opened,
+      open_policy_year(services_, contents_, policy, periods, fingerprint, *before));
   TRY(const Voiding voided, last_voiding_in(services_, opened));
   auto out = std::make_shared<const YearView>(
       YearView{std::move(opened), std::move(periods), fingerprint, voided});

@@ -39,9 +39,15 @@ Result<BillTerms> class_terms_of(const Services& services, const PublicContents&
 
 /// Adds the claim's standing decision to the year, if it has one.
 Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& one,
-                           BillTerms& terms, OpenedYear& out) {
+                           BillTerms& terms, const OpenedYear& before, OpenedYear& out) {
   const auto payout = contracts::find_payout(services.state(), one.id);
   if (!payout) return ok();
+  if (const auto known = before.standing.find(one.id);
+      known != before.standing.end() && known->second.number == payout->number) {
+    out.year.bills.push_back(*before.find(one.id));
+    out.standing.insert(*known);
+    return ok();
+  }
   const auto decided = contracts::find_decision(services.state(), one.id, payout->number);
   if (!decided) return year_has_changed();
   TRY(KeptDecision kept, services.openings.find(decided->decision));
@@ -60,15 +66,20 @@ Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& 
 
 /// What remains of a policy's total without the payouts of these claims.
 Result<BalanceOpening> total_without(const Services& services, BalanceOpening total,
-                                     const std::vector<claims::ClaimOfStay>& listed) {
+                                     const std::vector<claims::ClaimOfStay>& listed,
+                                     const OpenedYear& before, OpenedYear& out) {
   for (const claims::ClaimOfStay& one : listed) {
     const auto payout = contracts::find_payout(services.state(), one.id);
     for (std::uint16_t number = payout ? payout->number : 1; number < one.claim.next_decision;
          ++number) {
       const auto decided = contracts::find_decision(services.state(), one.id, number);
       if (!decided) continue;
-      const auto paid = services.openings.opened_payout(decided->decision);
+      const auto known = before.payouts.find(decided->decision);
+      const auto paid = known != before.payouts.end()
+                            ? known->second
+                            : services.openings.opened_payout(decided->decision);
       if (!paid) return year_lacks_openings();
+      out.payouts.emplace(decided->decision, *paid);
       total = claims::minus(total, *paid);
     }
   }
@@ -79,7 +90,9 @@ Result<BalanceOpening> total_without(const Services& services, BalanceOpening to
 /// also a payout of 0 changes. Otherwise all claims of the insurer are read.
 Result<std::vector<claims::ClaimOfStay>> all_claims_under(const Services& services,
                                                           const PolicyId& policy,
-                                                          const claims::OpenedSum& total) {
+                                                          const claims::OpenedSum& total,
+                                                          const OpenedYear& before,
+                                                          OpenedYear& year) {
   std::vector<claims::ClaimOfStay> out;
   const auto add = [&](const ClaimId& id) {
     auto claim = contracts::find_claim(services.state(), id);
@@ -87,7 +100,7 @@ Result<std::vector<claims::ClaimOfStay>> all_claims_under(const Services& servic
   };
   TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, {policy}));
   for (const auto& key : indexed) add(key.second);
-  TRY(const BalanceOpening rest, total_without(services, total.opening, out));
+  TRY(const BalanceOpening rest, total_without(services, total.opening, out, before, year));
   if (rest == BalanceOpening{}) return out;
   TRY(const auto balances, services.store.scan_of(kOpeningTotals, policy));
   if (std::ranges::any_of(balances, [&](const auto& row) { return row.value == rest; })) return out;
@@ -137,18 +150,19 @@ Result<Accumulators> without_engine_4(const Services& services, Accumulators sum
 
 /// Adds the policy's bills to the year. Returns what it has counted besides them.
 Result<Accumulators> add_policy_bills(const Services& services, const PublicContents& contents,
-                                      const PolicyId& policy, OpenedYear& out) {
+                                      const PolicyId& policy, const OpenedYear& before,
+                                      OpenedYear& out) {
   const GroupElement total = claims::total_of(services.state(), policy);
   if (total.is_zero()) return Accumulators{};
   auto opened = services.openings.sum(total);
   if (!opened) opened = open_policy_total(services, policy, total);
   if (!opened) return year_lacks_openings();
-  TRY(const auto all, all_claims_under(services, policy, {total, *opened}));
+  TRY(const auto all, all_claims_under(services, policy, {total, *opened}, before, out));
   TRY(BillTerms terms, class_terms_of(services, contents, policy));
   TRY(Accumulators sums, accumulators_on_chain(services, policy, terms.of_class()));
   std::uint64_t paid = opened->amount;
   for (const claims::ClaimOfStay& one : all) {
-    TRY(add_year_bill(services, one, terms, out));
+    TRY(add_year_bill(services, one, terms, before, out));
     if (!out.standing.contains(one.id)) continue;
     paid -= out.year.bills.back().decision.payable;
     TRY(sums, without_engine_4(services, std::move(sums), one.id, out.standing.at(one.id).number));
@@ -160,7 +174,7 @@ Result<Accumulators> add_policy_bills(const Services& services, const PublicCont
 /// Opening balances of a policy that continues a year carry the sums of its earlier policies over,
 /// so only what exceeds these counts.
 Result<void> add_policy_to_year(const Services& services, const PublicContents& contents,
-                                const PolicyId& policy, OpenedYear& out) {
+                                const PolicyId& policy, const OpenedYear& before, OpenedYear& out) {
   Accumulators carried;
   if (policy != out.policies.front()) {
     TRY(const auto balances, services.store.keys_of(kOpeningTotals, {policy}));
@@ -169,7 +183,7 @@ Result<void> add_policy_to_year(const Services& services, const PublicContents& 
       carried = earlier.sums;
     }
   }
-  TRY(const Accumulators own, add_policy_bills(services, contents, policy, out));
+  TRY(const Accumulators own, add_policy_bills(services, contents, policy, before, out));
   Accumulators& sums = out.year.opening;
   sums.total_paid += own.total_paid - std::min(own.total_paid, carried.total_paid);
   for (const auto& one : own.values) {
@@ -188,7 +202,7 @@ Result<void> add_relatives(const Services& services, const PublicContents& conte
   TRY(const BillTerms terms, class_terms_of(services, contents, out.policies.front()));
   for (const PolicyId& policy : out.family) {
     OpenedYear theirs;
-    TRY(theirs.year.opening, add_policy_bills(services, contents, policy, theirs));
+    TRY(theirs.year.opening, add_policy_bills(services, contents, policy, {}, theirs));
     out.year.family.append_range(contracts::family_expenses(terms.of_class(), theirs.year));
     for (const auto& [claim, one] : theirs.standing)
       out.family_decided_at = std::max(out.family_decided_at, one.decided_at);
@@ -252,7 +266,7 @@ Result<std::optional<contracts::YearBill>> open_year_bill(const Services& servic
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
   TRY(BillTerms terms, class_terms_of(services, contents, claim->policy));
   OpenedYear out;
-  TRY(add_year_bill(services, {id, *claim}, terms, out));
+  TRY(add_year_bill(services, {id, *claim}, terms, {}, out));
   if (out.year.bills.empty()) return std::optional<contracts::YearBill>();
   return std::optional(std::move(out.year.bills.front()));
 }
@@ -266,13 +280,14 @@ Result<OpenedYear> open_policy_year(const Services& services, const PublicConten
 
 Result<OpenedYear> open_policy_year(const Services& services, const PublicContents& contents,
                                     const PolicyId& policy, const claims::CoverPeriods& periods,
-                                    const Hash& fingerprint) {
+                                    const Hash& fingerprint, const OpenedYear& before) {
   OpenedYear out;
   out.policies = claims::year_of(periods, policy);
   constexpr std::size_t kPoliciesMax = 64;  // of GrantFacts
   if (out.policies.size() > kPoliciesMax)
     return fail(Errc::limit_exceeded, "the policy year has more than 64 policies");
-  for (const PolicyId& one : out.policies) TRY(add_policy_to_year(services, contents, one, out));
+  for (const PolicyId& one : out.policies)
+    TRY(add_policy_to_year(services, contents, one, before, out));
   TRY(add_relatives(services, contents, out));
   TRY(const Hash now, year_fingerprint(services, periods, policy));
   if (now != fingerprint) return year_has_changed();

@@ -37,9 +37,10 @@ struct OpenedYear {
   std::vector<PolicyId> policies;
   contracts::PolicyYear year;
   contracts::YearReplay replayed;
-  std::map<ClaimId, StandingDecision> standing;  ///< of each bill
-  std::vector<PolicyId> family;                  ///< from policies_of_relatives()
-  TimeMs family_decided_at;                      ///< their newest standing decision
+  std::map<ClaimId, StandingDecision> standing;    ///< of each bill
+  std::vector<PolicyId> family;                    ///< from policies_of_relatives()
+  TimeMs family_decided_at;                        ///< their newest standing decision
+  std::map<Commitment, BalanceOpening> payouts{};  ///< of the decisions that make up the totals
 
   /// Null if the claim has no payout.
   const contracts::YearBill* find(const ClaimId& claim) const;
@@ -54,9 +55,10 @@ Result<std::optional<contracts::YearBill>> open_year_bill(const Services& servic
 /// if this node lacks a decision or a product.
 Result<OpenedYear> open_policy_year(const Services& services, const PublicContents& contents,
                                     const PolicyId& policy);
-/// The same for a caller that has read cover_periods_of() and year_fingerprint().
+/// The same for a caller that has read cover_periods_of() and year_fingerprint(). The decisions of
+/// `before`, an earlier state of the year, are not read again: a year can have hundreds of visits.
 Result<OpenedYear> open_policy_year(const Services& services, const PublicContents& contents,
                                     const PolicyId& policy, const claims::CoverPeriods& periods,
-                                    const Hash& fingerprint);
+                                    const Hash& fingerprint, const OpenedYear& before = {});
 
 }  // namespace baolian::node
