@@ -17,7 +17,7 @@ from support.regions import HOME, OFFICE, Region
 from support.settlement_files import ROOT
 from support.settlement_network import bill, calendar, person_number
 
-FIRST, SECOND, HOSPITAL = "insurer-0", "insurer-1", "hospital-a"
+FIRST, SECOND, HOSPITAL, LATE = "insurer-0", "insurer-1", "hospital-a", "pharmacy-a"
 CLERK, OFFICER = f"{OFFICE}-registrar", "bureau-officer"
 CHILD, TRAVELLER, CAREFUL, STRANGER = (person_number(one) for one in range(4))
 MARK = b"a scan that no disk shows"
@@ -40,11 +40,10 @@ def stay(person, day, total, public, number, code="33060126", **more):
 
 def make_office(net):
     """For the console's stories, whose network has no clearing centre."""
-    name = net.cli("hospital-b-registrar", "whoami")["institution_name"]
     net.kill("hospital-b", "insurer-a", "bureau")
     net.configure("hospital-b", region_office="true")
     for node in ("insurer-a", "bureau"):
-        net.configure(node, invoice_office=json.dumps(name, ensure_ascii=False))
+        net.configure(node, invoice_office=json.dumps(net.institution("hospital-b")))
 
 
 class Desk:
@@ -79,7 +78,7 @@ class Desk:
         return self.city.wait("all insurers decide", lambda: (split := self.city.ask(f"{node}-registrar", f"/v1/stays/{encounter}"))["complete"] and split)
 
     def by_bank(self, node, claim):
-        return [one["amount_fen"] for one in self.city.ask(f"{node}-adjuster", f"/v1/payments?claim={claim}")["payments"] if one["state"] in ("paid", "posted") and one["amount_fen"]]
+        return [one["amount_fen"] for one in self.city.ask(f"{node}-adjuster", f"/v1/payments?claim={claim}")["payments"] if one["state"] in ("paid", "posted") and one.get("amount_fen")]
 
     def overpaid(self, node):
         return {one["claim"]: one["overpayment_fen"] for one in self.net.cli(f"{node}-adjuster", "claim", "overpayments")["overpayments"]}
@@ -89,7 +88,7 @@ class Desk:
 
     def referred(self, claim):
         self.city.wait("an adjuster has the claim", lambda: any(one["subject"] == claim for one in self.city.ask(f"{FIRST}-adjuster", "/v1/tasks")["tasks"]))
-        return json.dumps(self.net.cli(f"{FIRST}-adjuster", "claim", "bill", claim)) + json.dumps(self.net.cli(f"{FIRST}-adjuster", "claim", "explain", claim))
+        return json.dumps(self.city.ask(f"{FIRST}-adjuster", f"/v1/claims/{claim}/options", {}))
 
 
 def refused(answer, code, words=""):
@@ -140,6 +139,11 @@ def paid_by_bank(desk, invoice):
     """The first insurer pays 80 % above 5,000.00 a year, and the second one half of what is left."""
     for number, day, total, public in ((1, "02-09", 7000, 3000), (2, "04-22", 9000, 5000)):
         desk.decided(desk.city.settle(HOSPITAL, stay(CHILD, day, total, public, number))["stay"], HOSPITAL)
+    refusal = desk.accept(invoice, stay(CHILD, "08-14", 6000, 2500, 3), fine=None)
+    check(f"have not announced: {LATE}." in refusal["message"], refusal)
+    desk.city.start(LATE)
+    desk.city.wait("all nodes read format 4", lambda: "announced" not in desk.accept(invoice, stay(CHILD, "04-22", 9000, 5000, 2), fine=None)["message"])
+    desk.net.kill(LATE)
     refused(desk.accept(invoice, stay(CHILD, "04-22", 9000, 5000, 2), fine=None), "invoice_already_reported")
     wrong_sum = stay(CHILD, "08-14", 6000, 2500, 3)
     bundles.resources(wrong_sum, "Claim")[0]["item"][0]["net"]["value"] = 600
@@ -151,6 +155,11 @@ def paid_by_bank(desk, invoice):
     check([one["pays_fen"] for one in split["payers"]] == [280_000, 35_000], split)
     for node, claim, amount in zip((FIRST, SECOND), row["claims"], (280_000, 35_000)):
         desk.city.wait(f"the bank pays for {node}", lambda: desk.by_bank(node, claim) == [amount])
+    source = desk.net.root / "source.json"
+    record = desk.net.cli(f"{FIRST}-adjuster", "claim", "bill", row["claims"][0])["bill"]["source_records"][0]
+    desk.net.cli(CLERK, "record", "read", record, "--purpose", "HOPERAT", "--output", source)
+    scans = bundles.resources(json.loads(source.read_text("utf-8")), "DocumentReference")[0]
+    check(MARK in base64.b64decode(scans["content"][0]["attachment"]["data"]) and "CY-1" in scans["description"], "the source record has scan and check")
     check(desk.reaches(invoice, "accepted", FIRST)["claims"] == row["claims"][:1], "an insurer is told only its own claim")
     check(desk.accept(invoice, stay(CHILD, "08-14", 6000, 2500, 3))["bill_version"] == 1, "the same bill is no correction")
     check(not desk.tasks(), desk.tasks())
@@ -258,8 +267,9 @@ def restored_office(desk):
     encounter = desk.accept(invoice, stay(CAREFUL, "07-20", 500, 0, 8))["encounter"]
     desk.reaches(invoice, "accepted", FIRST)
     net.kill(OFFICE)
-    shutil.rmtree(folder)
+    lost = folder.rename(net.root / "lost")
     net.run(net.programs.cli, "restore", backup, "--to", folder)
+    shutil.copy(lost / "passphrase", folder)
     desk.city.start(OFFICE)
     desk.city.wait("the sender brings it again", lambda: desk.row(invoice, FIRST) and desk.row(invoice).get("state") == "accepted")
     check(desk.row(invoice)["encounter"] == encounter and ("invoice_waits", invoice) not in desk.tasks(), "it is the same stay, and no clerk is asked again")
@@ -267,13 +277,13 @@ def restored_office(desk):
 
 def test(_network: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2025, 12, 31)) as days:
-        city = Region(options, HOME, "Ningbo", 2, {OFFICE: "hospital+pharmacy", HOSPITAL: "hospital"})
+        city = Region(options, HOME, "Ningbo", 2, {OFFICE: "hospital+pharmacy", HOSPITAL: "hospital", LATE: "pharmacy"})
         net = city.net
         try:
             net.configure(OFFICE, region_office="true")
             for node in (FIRST, "bureau"):
                 net.configure(node, invoice_office=f'"{OFFICE}"')
-            city.start()
+            city.start(*(node for node in city.nodes if node != LATE))
             first, second = net.publish(terms(10, "5000.00", "0.8"), FIRST), net.publish(terms(20, "0.00", "0.5"), SECOND)
             city.enrol(FIRST, first, [CHILD, TRAVELLER, CAREFUL], "2026-01-01", "2026-12-31")
             city.enrol(SECOND, second, [CHILD], "2026-01-01", "2026-12-31")

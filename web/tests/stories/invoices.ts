@@ -1,7 +1,7 @@
 // Hospital B is the clearing centre from here on, so these stories are the last of their network.
 
 import assert from 'node:assert/strict';
-import { check, expectError, lossyStory, net, newPage, type Page, PHONE, press, see, signIn, waitFor } from '../harness';
+import { check, expectError, lossyStory, net, newPage, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
 
 const CLERK = 'hospital-b-registrar';
 const TODAY = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
@@ -18,11 +18,10 @@ async function addPhoto(page: Page, number: string) {
   await page.getByRole('img', { name: 'Scan 1' }).waitFor();
 }
 
-async function typeBill(page: Page, number: string) {
+async function typeBill(page: Page, number: string, days: object = { Admitted: TODAY, Discharged: TODAY }) {
   const fields = {
     'Hospital or pharmacy': '外地人民医院',
-    Admitted: TODAY,
-    Discharged: TODAY,
+    ...days,
     'Diagnoses (ICD-10)': 'K80.1',
     'Invoice code': '33060126',
     'Invoice number': number,
@@ -138,4 +137,24 @@ lossyStory('a person sends invoices by phone: one is returned, and one waits for
   await press(phone, 'Yes, I consent');
   await phone.getByRole('link', { name: 'Open the claim' }).click();
   await see(phone, '7,600.00');
+});
+
+story('the node reads the visits and the sale that the form writes', async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const desk = await signIn('insurer-a-adjuster', '#/enter-invoice');
+  const kinds = {
+    outpatient: {},
+    'special-outpatient': { 'Number of the registration': 'TB-1', 'Code of the special disease': 'M07801' },
+    sale: { 'Number of the prescription': 'CF-1', 'Hospital that prescribed': '外地人民医院', 'Day of the prescription': TODAY },
+  };
+  for (const [kind, more] of Object.entries(kinds)) {
+    await addPhoto(desk, '0000700003');
+    await desk.getByLabel('ID number', { exact: true }).fill(person);
+    await desk.getByLabel('Also type the bill').check();
+    await desk.getByLabel('Kind of bill').selectOption(kind);
+    await typeBill(desk, '0000700003', { Day: TODAY, ...more });
+    await press(desk, /^Hand in$/);
+    await see(desk, 'The clearing centre will check it');
+  }
 });

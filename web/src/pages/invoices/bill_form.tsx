@@ -102,7 +102,7 @@ export function BillForm(bill: Edited<TypedBill>) {
           <TextField label={words.prescribedOn} type="date" max={today()} {...field('prescribedOn')} />
         </div>
       )}
-      <fieldset class="fields">
+      <fieldset class="fields invoices-line">
         <legend>{words.facts}</legend>
         {(Object.keys(statedWords) as (keyof typeof statedWords)[]).map((name) => {
           const values = name === 'hospital_grade' ? (['3', '2', '1', 'none'] as const) : (['yes', 'no'] as const);

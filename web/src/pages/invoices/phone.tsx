@@ -49,7 +49,7 @@ export function OwnInvoices({ revision }: { revision: number }) {
   return (
     <div class="invoices stack">
       <h1>{words.sendOwn}</h1>
-      <section class="my-card stack">
+      <section class="my-card">
         <p class="soft">{words.aboutOwn}</p>
         <ScanPicker value={scans} onChange={setScans} />
         <WriteState write={write} />
