@@ -28,6 +28,15 @@ TEST_CASE("a policy within the agreed days of an ended one continues its year") 
   CHECK(year_of(all, PolicyId{}).empty());
 }
 
+TEST_CASE("a policy under an added number has the year and the enrolment of the old one") {
+  CoverPeriods all = {period_of_days(1, 1, 365, 365), period_of_days(2, 1, 365, 365),
+                      period_of_days(3, 366, 730, 730)};
+  all[1].policy.subject.value.bytes[0] = 1;
+  CHECK(year_of(all, all[1].id) == std::vector{all[0].id, all[1].id});
+  CHECK(year_of(all, all[2].id) == std::vector{all[2].id});
+  CHECK(first_enrolment(all, all[1].policy, 0) == TimeMs{1});
+}
+
 TEST_CASE("a policy that never began holds no year open") {
   CoverPeriods all = {period_of_days(1, 1, 90, 365), period_of_days(2, 100, 464, 464)};
   all[0].policy.phase = contracts::PolicyPhase::lapsed;

@@ -498,7 +498,7 @@ TEST_CASE("tables: a file is read, or the cause is named") {
   expect(import_list("<html><table><tr><td>#1"), "stops", "a web page");
   expect(import_list("<?xml version='1.0'?>\n<Workbook>"), "stops", "XML 2003");
   expect(import_list("身份证号\n\u202D#1\u202C"), "", "U+202D");
-  expect(import_list("身份证号\nH00000001"), "", "resident numbers only");
+  expect(import_list("身份证号\nH00000001"), "", "does not show its document");
   expect(import_list("身份证号\n#1.0"), "", "a spreadsheet");
   CHECK(rows_or_error(book("号,额\n<c s='3'><v>417</v></c>,<c s='2'><v>46388.4375</v></c>")) ==
         "0417,2027-01-01 10:30:00;");

@@ -105,7 +105,7 @@ TEST_CASE("passport numbers are read where the chain has them") {
   CHECK(persons("DEUC01X00T47\n" + kA + "\n", false) == both);
   const std::string code = node::new_code(3);
   CHECK(persons("DEUC01X00T47," + code + "\n" + kA + "," + code + "\n", true) == both);
-  check_refused("DEUC01X00T47\n", "no person's number");
+  check_refused("C01X00T47\n", "no person's number");
 }
 
 TEST_CASE("a wrong check character is refused with its line") {

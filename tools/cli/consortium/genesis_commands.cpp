@@ -159,7 +159,7 @@ void add_build_command(CLI::App& group, Context& context) {
   command->add_option("--parameter", options->parameters,
                       "name=value: a duration or limit of the contracts, other than the default");
   command->add_option("--person-id-system", options->terms.person_id_systems,
-                      "FHIR system of further persons' numbers, for example of passports");
+                      "FHIR system of further persons' numbers");
   add_version_option(*command);
   command->callback([options, &context] {
     show(context, build(*options), [](const json& built) {

@@ -166,7 +166,7 @@ void add_network_commands(CLI::App& app, Context& context) {
                    "operations themselves")
       ->check(CLI::Range(0, 64));
   command->add_option("--person-id-system", options->person_id_systems,
-                      "FHIR system of further persons' numbers, for example of passports");
+                      "FHIR system of further persons' numbers");
   command->add_option("--parameter", options->parameters,
                       "name=value: a duration or limit of the contracts, other than the default");
   command->add_flag("--fast-keystores", options->interactive_cost,

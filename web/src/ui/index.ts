@@ -7,6 +7,7 @@ export * from './id_number';
 export * from './layout';
 export * from './list';
 export * from './node_text';
+export * from './person_field';
 export * from './print';
 export * from './problem_words';
 export * from './states';

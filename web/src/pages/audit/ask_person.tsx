@@ -9,6 +9,7 @@ import {
   Loading,
   Notice,
   notFoundText,
+  PersonField,
   TextField,
   WriteButton,
   WriteState,
@@ -54,7 +55,7 @@ export function AskPerson({ tabs, question }: WithTabs & { question: ReturnType<
   return (
     <>
       <Question tabs={tabs} onAsk={ask}>
-        <TextField label={words.number} required value={form.number} onChange={(number) => change({ number })} />
+        <PersonField label={words.number} required value={form.number} onChange={(number) => change({ number })} />
         <TextField label={words.reason} maxLength={170} value={form.reason} onChange={(reason) => change({ reason })} />
         <DayFields value={form.days} onChange={(days) => change({ days })} />
         <WriteButton write={write}>{words.ask}</WriteButton>

@@ -12,7 +12,7 @@ import {
   replaceAddress,
   useLoad,
 } from '../../core';
-import { causeOf, Form, Head, Loaded, NodeText, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
+import { causeOf, Form, Head, Loaded, NodeText, Notice, Panel, PersonField, PrintButton, Tabs } from '../../ui';
 import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { KeyChanges } from '../audit/key_changes';
@@ -111,7 +111,7 @@ function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) 
       <Head title={isErasurePage() ? taskWords.erasure : words.counter} note={words.checkCard} />
       <Panel padded>
         <Form class="fields counter-number" onSubmit={() => serve(normalized(number))}>
-          <TextField
+          <PersonField
             label={words.personNumber}
             placeholder={words.typeOrScan}
             value={number}

@@ -12,7 +12,7 @@ import {
   useKept,
   usePages,
 } from '../../core';
-import { Checkbox, factWords, Head, Id, Panel, Table, Tabs, TextField, valueWords } from '../../ui';
+import { Checkbox, factWords, Head, Id, Panel, PersonField, Table, Tabs, TextField, valueWords } from '../../ui';
 import { FormAction } from '../counter/visit';
 import { type Task, Upload } from '../products/person_lists';
 import { carriedOut } from '../products/policy_approval';
@@ -37,7 +37,7 @@ function EnterOne({ onEntered }: { onEntered: () => void }) {
   });
   return (
     <FormAction label={words.enterOne} confirm={typed.isAlive ? words.enterAlive : words.enterDeath} needsNoForm act={enter}>
-      <TextField label={words.person} required {...field('person')} />
+      <PersonField label={words.person} required {...field('person')} />
       <TextField label={factWords.died_on} type="date" max={today()} disabled={typed.isAlive} {...field('day')} />
       <Checkbox label={words.isAlive} {...field('isAlive')} />
       <p class="small soft">{words.effect}</p>

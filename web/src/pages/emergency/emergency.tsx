@@ -11,6 +11,7 @@ import {
   Notice,
   notFoundText,
   Panel,
+  PersonField,
   Table,
   TextField,
   WriteButton,
@@ -141,7 +142,7 @@ export function Emergency() {
         <Form onSubmit={() => setStated({ person: { value: person.trim() }, emergency: reason.trim() })}>
           <p>{words.told}</p>
           <div class="stack">
-            <TextField label={words.number} value={person} onChange={edit(setPerson)} required focus />
+            <PersonField label={words.number} value={person} onChange={edit(setPerson)} required focus />
             <TextField label={words.reason} value={reason} onChange={edit(setReason)} required maxLength={64} />
           </div>
           <div class="row">

@@ -2,7 +2,20 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, badInput, downloadRecord, normalized, type PostAnswer, shortId, useLoad, useWrite, wordFor } from '../../core';
-import { Dialog, Form, Head, Loaded, Notice, notFoundText, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import {
+  Dialog,
+  Form,
+  Head,
+  Loaded,
+  Notice,
+  notFoundText,
+  Panel,
+  PersonField,
+  Table,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
 import { chainWord } from '../audit/access_words';
 import { Gaps } from './emergency';
 import { type Treated, Treatment } from './treatment';
@@ -137,7 +150,7 @@ export function PatientRecords() {
       <Head title={recordWords.title} note={recordWords.recorded} />
       <Panel padded>
         <Form class="fields" onSubmit={() => setPerson({ value: normalized(typed) })}>
-          <TextField label={words.number} value={typed} onChange={edit} required focus />
+          <PersonField label={words.number} value={typed} onChange={edit} required focus />
           <button type="submit" class="button main">
             {words.find}
           </button>

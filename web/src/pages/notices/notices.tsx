@@ -21,6 +21,7 @@ import {
   Head,
   Loaded,
   Panel,
+  PersonField,
   printOnly,
   Select,
   Table,
@@ -106,7 +107,7 @@ export function Notices() {
       <Head title={words.title} />
       {mayDeliver && (
         <Form class="fields" onSubmit={() => setChosen({ person: { value: person } })}>
-          <TextField label={words.person} required value={person} onChange={setPerson} />
+          <PersonField label={words.person} required value={person} onChange={setPerson} />
           <div class="row">
             <button type="submit" class="button">
               {words.ofPerson}

@@ -14,7 +14,7 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
+import { Notice, PersonField, Select, TextField, WriteButton, WriteState } from '../../ui';
 import { nameOf, termsOf, type Version } from './data';
 import { consentWords, enrolWords as words } from './enrol_words';
 import { words as termWords } from './words';
@@ -41,6 +41,8 @@ function firstEntry(version: Version) {
     class: '',
     guardian: '',
     payer: '',
+    birth: '',
+    family: '',
     premium_source: String(version.premium_sources[0]),
   };
 }
@@ -82,6 +84,8 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
     setEntry((old) => ({ ...old, from, to: old.to === endOfYearFrom(old.from) ? endOfYearFrom(from) : old.to }));
   const terms = useLoad(() => termsOf(product, version.version), []);
   const needsPayer = entry.premium_source === 'lineal_account';
+  const lacksBirth = /^[a-z]/i.test(normalized(entry.person));
+  const hasFamilies = terms.data?.values.groups.some(({ scope }) => scope === 'family');
   const isPast = entry.from !== '' && entry.from < today();
   const enrol = () =>
     write.run(async (client) => {
@@ -90,6 +94,7 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
         ...entry,
         person: { value: person },
         code: filled(entry.code),
+        birth: lacksBirth ? filled(entry.birth) : undefined,
         class: filled(entry.class),
         guardian: filled(entry.guardian),
         payer: needsPayer ? filled(entry.payer) : undefined,
@@ -103,11 +108,21 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
       };
       setOutcome({ person, state: await (isPast ? prepare : enrolNow)(client, body).catch(explainDouble) });
       if (!isPast) onEnrolled();
-      setEntry((now) => (now.person === entry.person ? { ...now, person: '', code: '', guardian: '', payer: '' } : now));
+      setEntry((now) =>
+        now.person === entry.person ? { ...now, person: '', code: '', guardian: '', payer: '', birth: '', family: '' } : now,
+      );
     });
   return (
     <>
-      <TextField label={words.personNumber} {...field('person')} />
+      <div class="fields">
+        <PersonField label={words.personNumber} {...field('person')} />
+      </div>
+      {(lacksBirth || hasFamilies) && (
+        <div class="fields">
+          {lacksBirth && <TextField label={words.birth} type="date" {...field('birth')} />}
+          {hasFamilies && <TextField label={words.family} {...field('family')} />}
+        </div>
+      )}
       <div class="fields">
         <TextField label={words.from} type="date" min={version.from} max={version.to} value={entry.from} onChange={setFrom} />
         <TextField label={words.to} type="date" min={entry.from} {...field('to')} />

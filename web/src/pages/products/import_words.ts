@@ -71,5 +71,8 @@ export const columnWords = defineWords({
   payer: ['缴费人证件号码', 'number of the payer'],
   change: ['增减类型', 'joins or leaves'],
   status: ['是否办理', 'whether the row counts'],
+  document: ['证件类型', 'kind of ID'],
+  country: ['国籍', 'country of a passport'],
+  family: ['家庭号', 'family number'],
   county: ['区县', 'county or district'],
 });

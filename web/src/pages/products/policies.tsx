@@ -33,6 +33,7 @@ import { FoundClaims } from '../desk/claim_list';
 import { correctionWords } from '../desk/correction_words';
 import { listWords } from '../desk/list_words';
 import { Recompute } from '../desk/overpayments';
+import { AddNumber } from './add_number';
 import { GRANTED_BIT, LIABILITY_BIT, mayWrite, nameOf, PRE_EXISTING_BIT } from './data';
 import { consentAdvice, consentWords, isFinal, sumTitle, enrolWords as words } from './enrol_words';
 import { mayChange, PolicyActions } from './policy_actions';
@@ -51,6 +52,7 @@ function totalRows({ year, paid_fen: paid, unpaid_fen: unpaid }: GetAnswer<'/v1/
   const used = year.limit_used_fen;
   return [
     [correctionWords.yearPolicies, year.policies.length > 1 && year.policies.length],
+    [words.relatives, year.family?.length],
     [correctionWords.granted, money(year.granted_fen)],
     [correctionWords.paid, <b>{money(year.paid_fen)}</b>],
     [factWords.unpaid, year.unpaid_fen > 0 && money(year.unpaid_fen)],
@@ -196,6 +198,7 @@ export function Policies() {
         title={words.policies}
         note={found.data && (height ? <Height of={height}>{words.recordedIn(height)}</Height> : words.recordedHere)}
       >
+        {mayWrite() && Boolean(found.data?.policies.length) && <AddNumber person={person.value} />}
         <SearchField label={listWords.search} value={person.value} onSearch={(value) => setPerson({ value })} />
       </Head>
       {mayChange() && <SendChanges onChanged={() => setRound((before) => before + 1)} />}

@@ -15,6 +15,7 @@ import {
   wordFor,
 } from '../../core';
 import { FileButton, Panel, Table, WriteButton, WriteState } from '../../ui';
+import { hasChanges, sendCovers } from './cover_files';
 import { hoursOf, LIABILITY_BIT, PRE_EXISTING_BIT, readJson, saveJson, signedName } from './data';
 import { enrolWords, sumTitle } from './enrol_words';
 import { endWords, policyWords as words } from './policy_words';
@@ -42,7 +43,7 @@ async function readChanges(file: File): Promise<{ parts: Part[] }> {
 
 function nothingSent() {
   const none = (): string[] => [];
-  return { policies: 0, claims: none(), others: none(), restored: none(), unpaid: none(), lost: none() };
+  return { policies: 0, claims: none(), others: none(), restored: none(), unpaid: none(), lost: none(), enrolled: (): string => '' };
 }
 
 const daysOf = (one: { policy: string; from: string; to: string }) => `${shortId(one.policy)} (${one.from} – ${one.to})`;
@@ -52,6 +53,10 @@ export function SendChanges({ onChanged }: { onChanged: () => void }) {
   const write = useWrite();
   const send = (file: File) =>
     write.run(async (client) => {
+      if (!(await hasChanges(file))) {
+        setSent({ ...nothingSent(), enrolled: await sendCovers(client, file) });
+        return onChanged();
+      }
       const { parts } = await readChanges(file);
       if (!parts.every((part) => part.cosignature)) throw badInput(enrolWords.notSigned);
       const all = nothingSent();
@@ -75,7 +80,7 @@ export function SendChanges({ onChanged }: { onChanged: () => void }) {
       <div class="row no-print">
         <FileButton class="small" label={enrolWords.sendSigned} onFile={send} />
       </div>
-      <WriteState write={write} done={words.changed(sent.policies) + claims + others} />
+      <WriteState write={write} done={sent.enrolled() || words.changed(sent.policies) + claims + others} />
       {sent.restored.length > 0 && <p>{words.restoredCover(sent.restored.join(', '))}</p>}
       {sent.unpaid.length > 0 && <p class="strong">{words.premiumsReturned(sent.unpaid.join(', '))}</p>}
       {sent.lost.length > 0 && <p class="strong">{words.lostCover(sent.lost.join(', '))}</p>}
