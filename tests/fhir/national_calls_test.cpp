@@ -438,6 +438,21 @@ TEST_CASE("national calls: the person's number may be of any system of the chain
   CHECK(system("81000019670912003") == "refused");
 }
 
+TEST_CASE("national calls: psn_cert_type names the document of another number", "[national]") {
+  json file = calls(4);
+  const auto person = [&](const char* type, const char* number) {
+    file[3]["output"]["setlinfo"].update({{"psn_cert_type", type}, {"certno", number}});
+    const auto read = read_discharges(file.dump(), {});
+    return read ? read->discharges[0].payload.person.value : "refused";
+  };
+  CHECK(person("05", "M12345678") == "HMPM12345678");
+  CHECK(person("06", "01234567") == "TWP01234567");
+  CHECK(person("990201", "T123456789") == "BIRT123456789");
+  CHECK(person("04", "810000196709120033") == "810000196709120033");
+  CHECK(person("08", "C01X00T47") == "refused");
+  CHECK(person("99", "01234567") == "refused");
+}
+
 TEST_CASE("national calls: a variant counts as its call, and keeps its name", "[national]") {
   json file = calls(7);
   file[6]["infno"] = "2304A";
