@@ -234,7 +234,7 @@ VALUES = {
     "text": "text", "level": "text", "path": "path", "institution_id": "64 hexadecimal digits", "address": "IP address:port",
     "loopback_address": "loopback address:port", "span": "duration", "retention": 'duration or `"forever"`', "command": "command",
     "syslog_listener": "list of two texts", "log_programs": "list of texts", "provider_codes": "list of texts",
-    "addresses": "table",
+    "addresses": "table", "facts_of_hospital": "table",
     "hundredths": "0 to 1,000, with up to two decimals", "true_or_false": "`true` or `false`",
 }
 
