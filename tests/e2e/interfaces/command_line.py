@@ -48,7 +48,7 @@ def check_summaries():
 def check_help():
     for path in ("", "help", "claim", "audit claim"):
         check(run(f"help {path}") == run(f"{path} --help"), f"help {path}")
-    for words, found in [("TWICE", ["audit invoice"]), ("冲红", ["counter reverse"]), ("claim repayment", ["claim cancel-money-back"])]:
+    for words, found in [("TWICE", ["audit invoice"]), ("冲红", ["counter reverse", "invoice return"]), ("claim repayment", ["claim cancel-money-back"])]:
         check(re.findall(r"(?m)^baolian (.+?)  ", run(f"help {words}")) == found, f"help {words}")
     check("Usage: baolian product show" in run("product show 惠民保 --help"), "help asks no node for a name")
 
