@@ -57,8 +57,8 @@ def send(net, content, fine=(0,)):
     return net.cli(CLERK, "discharge", file_of(net, content), fine=fine)["discharges"][0]
 
 
-def settle(net, content, fine=(0,)):
-    return net.cli(CLERK, "counter", "settle", file_of(net, content), "--wait-ms", 30_000, fine=fine)
+def settle(net, content):
+    return net.cli(CLERK, "counter", "settle", file_of(net, content), "--wait-ms", 30_000)
 
 
 def expect(net, number, **values):
@@ -121,25 +121,34 @@ def other_products_pay_nothing(net):
     expect(net, split["number"], reversed=True, visit=True, patient_pays_fen=0)
 
 
-def visits_without_cover(net):
+def check_not_covered(net, *command):
+    answer = net.cli(CLERK, "counter", *command, fine=(3,))
+    check(answer["node_code"] == "not_covered", f"counter {command[0]}: {answer}")
+
+
+def stored_messages(net):
     with local_rows.of_node(net, "hospital-a") as rows:
-        before = rows.keys(INBOX_MESSAGES, INBOX_FILES)
+        out = rows.keys(INBOX_MESSAGES, INBOX_FILES)
+    wait_for("the hospital follows the chain again", 60, lambda: net.status("hospital-a")["ready"])
+    return out
+
+
+def visits_without_cover(net):
+    before = stored_messages(net)
     reported = len(net.cli(CLERK, "stay", "list")["stays"])
     for bundle in (visit(STRANGER, "04-01", 300), visit(STAYS_ONLY, "04-01", 300), visit(NO_CONSENT, "04-01", 300)):
         answer = send(net, bundle)
         check(answer["outcome"] == "not_covered" and not answer["claims"], f"a visit without cover: {answer}")
-        check(settle(net, bundle, fine=(3,))["code"] == "not_covered", "the counter says the same")
+        check_not_covered(net, "settle", file_of(net, bundle))
     check("no consent" in answer["message"], f"what the clerk can mend: {answer}")
-    refused = net.cli(CLERK, "counter", "send", file_of(net, visit(STRANGER, "04-02", 300)), fine=(3,))
-    check(refused["code"] == "not_covered", f"no draft waits for nothing: {refused}")
+    check_not_covered(net, "send", file_of(net, visit(STRANGER, "04-02", 300)))
     check(len(net.cli(CLERK, "stay", "list")["stays"]) == reported, "nothing was reported")
-    with local_rows.of_node(net, "hospital-a") as rows:
-        check(rows.keys(INBOX_MESSAGES, INBOX_FILES) <= before, "no message is kept")
+    check(stored_messages(net) <= before, "no message is kept")
 
     draft = net.cli(CLERK, "counter", "send", file_of(net, bundle))["id"]
     notes = net.cli(CLERK, "counter", "preview", "--draft", draft)["notes"]
     check([one["code"] for one in notes] == ["not_covered"], f"the preview asks for the consent: {notes}")
-    check(net.cli(CLERK, "counter", "settle", "--draft", draft, fine=(3,))["code"] == "not_covered", "the draft waits for it")
+    check_not_covered(net, "settle", "--draft", draft)
     net.cli(CLERK, "consent", "give", "--person", NO_CONSENT, "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "F-1", "--attest")
     expect(net, net.cli(CLERK, "counter", "settle", "--draft", draft)["number"], pays_fen=16_000)
 

@@ -2,11 +2,17 @@ import assert from 'node:assert/strict';
 import { check, net, type Page, press, see, signIn, story } from '../harness';
 
 async function selectVisit(page: Page, number: number, person: string) {
-  const bundle = await net.call('support.insured_stays.settled_bundle', number, person, [['门诊检查', 400, 'A']], { 'basic-pool': 150 });
-  const { resource } = bundle.entry.find((one: { resource: { resourceType: string } }) => one.resource.resourceType === 'Encounter');
+  const bundle = await net.call('support.insured_stays.settled_bundle', number, person, [['门诊检查', 400, 'A']], {
+    'basic-pool': 150,
+  });
+  const { resource } = bundle.entry.find(
+    (one: { resource: { resourceType: string } }) => one.resource.resourceType === 'Encounter',
+  );
   resource.class.code = 'AMB';
   resource.extension = [{ url: 'https://baolian.example/fhir/StructureDefinition/report-kind', valueCode: 'outpatient' }];
-  await page.locator('input[type=file]').setInputFiles({ name: 'visit.json', mimeType: '', buffer: Buffer.from(JSON.stringify(bundle)) });
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'visit.json', mimeType: '', buffer: Buffer.from(JSON.stringify(bundle)) });
 }
 
 story('a clerk settles an ordinary visit, and sees at once when no policy covers one', async () => {

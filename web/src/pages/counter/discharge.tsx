@@ -412,7 +412,9 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
           {bills.length > 0 && faults > 0 && !settles && !bills.some((one) => one.faults.length) && (
             <p class="small soft">{words.reportAsItIs}</p>
           )}
-          {!write.busy && <OtherBill sent={files[0]?.sent} isNext={Boolean(isUncovered) || (settles && waits)} onFiles={onFiles} />}
+          {!write.busy && (
+            <OtherBill sent={files[0]?.sent} isNext={Boolean(isUncovered) || (settles && waits)} onFiles={onFiles} />
+          )}
         </Panel>
       </div>
     </>
