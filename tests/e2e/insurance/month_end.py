@@ -17,7 +17,7 @@ from support.network import bundles, check
 from support.settlement_network import City, bill, calendar, person_number
 
 INSURER, ADJUSTER, REGISTRAR, CLERK = "insurer-0", "insurer-0-adjuster", "insurer-0-registrar", "hospital-registrar"
-PERSONS = [person_number(one) for one in range(12)]
+PERSONS = [*map(person_number, range(11)), "999999198504040044"]
 A, B, C, D, E, F, LEAVER, LATER, UNSETTLED = 0, 1, 2, 3, 4, 5, 6, 10, 11
 # The bank pays at once, unless a file has the payee's name.
 ADAPTER = """import json, os, sys
@@ -55,10 +55,10 @@ class Scene:
         invoices = [{"number": "1", "public": "0", "items": [{"name": "surgery", "class": "A", "amount": amount}]}] if amount else []
         return bill(f"ZY-{person}", PERSONS[person], {"from": day, "to": day, "invoices": invoices}, version)
 
-    def report_stay(self, person, bundle, *states):
+    def report_stay(self, person, bundle, *states, insurer=INSURER):
         answer = self.net.cli(CLERK, "discharge", self.file("bill.json", json.dumps(bundle)), network.ACCEPT)["discharges"][0]
         self.claims.setdefault(person, (answer["claims"] or [{}])[0].get("claim"))
-        self.city.wait(f"the claim is {states}", lambda: not states or self.city.claim(INSURER, self.claims[person]).get("state") in states)
+        self.city.wait(f"the claim is {states}", lambda: not states or self.city.claim(insurer, self.claims[person]).get("state") in states)
 
     def settle(self, person, amount):
         split = self.city.settle("hospital", self.bill(person, amount), wait_ms=30_000)
@@ -234,12 +234,17 @@ def as_it_was(scene, earlier):
 
 def lost_rows(scene, earlier):
     """Without its decisions the node cannot close April. With them, and without the closed months, it finds the same figures."""
-    with local_rows.of_node(scene.net, INSURER) as rows:
-        size, lost = ctypes.c_size_t(), {}
+    keepers, size, lost = ("hospital", "bureau", INSURER), ctypes.c_size_t(), {}  # each would give the decisions to the others
+    scene.net.kill(*keepers)
+    for node in keepers:
+        rows = local_rows.Rows(scene.net.data(node) / "local")
         for key in rows.keys(DECISIONS_BY_COMMITMENT):
             value = rows.call("get", rows.database, rows.call("readoptions_create"), key, ctypes.c_size_t(len(key)), ctypes.byref(size), can_fail=True)
-            lost[key] = ctypes.string_at(value, size.value)
+            if node == INSURER:
+                lost[key] = ctypes.string_at(value, size.value)
             rows.delete(key)
+        rows.call("close", rows.database)
+    scene.city.start(*keepers)
     file = scene.net.root / "april.xlsx"
     report = scene.month("2026-04", "--output", file, fine=(1,))
     check(report["products"][0]["incomplete_months"] == ["2026-04"] and "Summary INCOMPLETE" in sheets_of(file), f"INCOMPLETE: {report}")
@@ -261,21 +266,28 @@ def lost_rows(scene, earlier):
 
 def missing_fact(scene):
     """The other insurer's product pays 60 % if basic insurance did not settle the bill, and the bill does not say whether it did."""
-    terms = json.loads((insured_stays.ROOT / "examples/products/million-medical.json").read_text(encoding="utf-8")) | {"waiting_days": 0}
+    terms = json.loads((insured_stays.ROOT / "examples/products/million-medical.json").read_text(encoding="utf-8"))
+    del terms["classes"][1:]
     product = scene.city.publish("insurer-1", scene.file("million.json", json.dumps(terms)))
     scene.city.enrol("insurer-1", product, [PERSONS[UNSETTLED]], "2026-05-01", "2027-04-30")
     scene.days.go_to(date(2026, 5, 20))
-    scene.report_stay(UNSETTLED, scene.bill(UNSETTLED, "25000.00"), "in_review")
+    scene.report_stay(UNSETTLED, scene.bill(UNSETTLED, "25000.00"), "in_review", insurer="insurer-1")
+    scene.net.cli("insurer-1-adjuster", "invoice", "submit", "--person-file", scene.file("person.txt", PERSONS[UNSETTLED]),
+                  "--scan", scene.file("scan.pdf", "%PDF-1.4\n%%EOF\n"))
     scene.days.go_to(date(2026, 6, 1))
-    (found,) = scene.month("2026-05", profile="insurer-1-adjuster")["products"]
+    report = scene.month("2026-05", profile="insurer-1-adjuster")
+    check((scene.month("2026-04", profile="insurer-1-adjuster")["invoices"], report["invoices"]) == (0, 1), f"a submitted invoice is counted: {report}")
+    (found,) = report["products"]
     check((found["pending_fen"], found["amount_unknown"], found["insurers"]) == (1500000, 0, []), f"the highest payout is pending: {found}")
 
 
 def test(_make, options):
     with calendar(options, date(2026, 1, 1)) as days:
-        city = City(options, 2, {"hospital": "hospital"})
+        city = City(options, 2, {"hospital": "hospital"}, observers=["office"])
         try:
             city.net.configure(INSURER, payment_program=json.dumps([sys.executable, "-SE", "-c", ADAPTER, str(city.net.root)]))
+            city.net.configure("insurer-1", invoice_office='"office"')
+            city.net.configure("office", region_office="true")
             city.start()
             scene = Scene(city, days)
             scene.publish()

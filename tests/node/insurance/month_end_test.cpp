@@ -222,6 +222,7 @@ TEST_CASE("statements as banks write them", "[month end]") {
                  "20260228,赔款,9.00,,1.00,A0\n20260301,赔款,\"1,200.50\",,2.00,A1\n"
                  "20260304,退票,0.00,300.00,3.00,A2\n合计,,1209.50,300.00,,\n") == both);
   CHECK(lines_of("Reference;Amount\nA1;-1200,50\nA2;+300\n") == both);
+  CHECK(lines_of("流水号,金额\nA1,－１２００．５\nA2,300元\n") == both);
   CHECK(lines_of("流水号,借贷标志,交易金额\nA1,借,1200.5\nA2,贷,300\n") == both);
   CHECK(lines_of("流水号,借贷标志,交易金额\nA1,借,-1200.5\nA2,贷,300\n") == both);
   CHECK(lines_of("流水号,支出,收入\nA1,-1200.5,--\nA2,--,300\n") == both);

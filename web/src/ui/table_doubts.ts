@@ -99,6 +99,8 @@ const CHINESE: [RegExp, string][] = [
   [/title or note/, '标题或说明'],
   [/\(no change\)/, '(无变动)'],
   [/as chosen/, '按设置忽略'],
+  [/\(no amount\)/, '(无发生额)'],
+  [/\(another month\)/, '(其他月份)'],
   [/no person/, '非人员行'],
   [/\(heading\)/, '(重复的表头)'],
   [/\(total\)/, '(合计)'],

@@ -306,8 +306,22 @@ lossyStory('an adjuster resumes the payouts after a restore', async () => {
   assert.equal((await net.get('insurer-b-adjuster', '/v1/status')).recovering, false);
 });
 
+/** For the month end: 10.00 by bank. */
+async function payUnderProductWithPremium() {
+  const person = net.newPerson();
+  const terms = JSON.parse(readFileSync('examples/products/million-medical.json', 'utf8'));
+  await net.enrol([person], 'insurer-a', await net.call('publish', { ...terms, classes: terms.classes.slice(0, 1) }));
+  const bill = await net.call('support.insured_stays.settled_bundle', 399, person, [['手术费', 20010, 'A']], {
+    'basic-pool': 10000,
+  });
+  const [, { discharges }] = await net.post(CLERK, '/v1/discharges', bill);
+  const claim = discharges[0].claims[0].claim;
+  await waitFor('the payment', async () => ['paid', 'closed'].includes((await net.cli(ADJUSTER, 'claim', 'show', claim)).state));
+}
+
 // It uses the payouts of the first story. No later story runs a command, because commands keep the old time.
 lossyStory('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
+  await payUnderProductWithPremium();
   await net.call('interfaces.console_stories.move_to_next_month');
   const page = await signIn(CLERK, '#/accounts');
   await row(page, /东海.*Due.*23,400.00/).click();
@@ -348,13 +362,14 @@ lossyStory('a hospital confirms the money of a month, and a regulator does so fo
 story('an adjuster reads the month end, saves its workbook and compares a bank statement', async () => {
   const page = await signIn(ADJUSTER, '#/month-end');
   const month = await page.getByLabel('Month').inputValue();
-  await row(page, /All 100.00%/).waitFor();
-  const paid = await row(page, new RegExp(`^${month}`)).textContent();
+  await page.getByLabel('Product').selectOption({ label: 'Million medical cover (example)' });
+  await row(page, /All 100.00% 10.00 10.00 0.00/).waitFor();
+  await page.locator('.finance-bars li', { hasText: new RegExp(`${month}\\d+\\.\\d\\d%`) }).waitFor();
   await press(page, 'With payable and pending');
-  assert.notEqual(await row(page, new RegExp(`^${month}`)).textContent(), paid, 'the account was settled a month later');
+  await row(page, new RegExp(`^${month} 10.00`)).waitFor();
   const file = await saveBy(page, 'Download the workbook');
   assert.ok(readFileSync(file, 'latin1').includes('xl/worksheets/sheet4.xml'));
-  const table = `交易日期,流水号,借方发生额,贷方发生额,交易状态\n${month}-28,BANK-0072,23400.00,,成功\n${month}-28,FEE-1,5.00,,成功\n${month}-28,X,9.00,,失败\n`;
+  const table = `交易日期,流水号,借方发生额,贷方发生额,交易状态\n${month}-28,BANK-0072,23400.00,,成功\n${month}-28,FEE-1,5.00,,成功\n${month}-28,X,9.00,,失败\n2020-01-01,Y,1.00,,成功\n${month}-28,Z,,,成功\n`;
   expectError(page, /400/);
   await page
     .getByLabel('Choose a statement')

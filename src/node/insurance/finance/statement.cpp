@@ -182,8 +182,9 @@ class StatementColumns {
   bool has_sides() const { return !places_[debit].empty() || !places_[credit].empty(); }
 
   Result<std::int64_t> money(std::string_view text) const {
-    if (is_empty(text)) return 0;
-    const auto fen = pricing::signed_fen(text.substr(text.starts_with('+') ? 1 : 0));
+    const std::string plain = normalized(text);
+    if (is_empty(plain)) return 0;
+    const auto fen = pricing::signed_fen(plain.substr(plain.starts_with('+') ? 1 : 0));
     constexpr double kLineMax = 1e12;  // so that sums fit
     if (!fen || std::abs(*fen) > kLineMax)
       return fail(Errc::bad_argument, "it is no amount; write it as 1234.50");

@@ -15,7 +15,7 @@ const sum = (fen: number | null) => (fen === null ? '–' : amount(fen));
 const Bookings = ({ of }: { of: Answer['differences'][number]['bookings'] }) => (
   <>
     {of.slice(0, 3).map(({ at_ms, claim, account_month = '', hospital_name = '' }) => (
-      <div>
+      <div class="finance-booking">
         {day(at_ms)}{' '}
         {claim ? <a href={link(`claims/${claim}`)}>{shortId(claim)}</a> : words.account(account_month, hospital_name)}
       </div>
