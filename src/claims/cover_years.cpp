@@ -104,7 +104,10 @@ TimeMs first_enrolment(CoverPeriods periods, const contracts::PolicyState& own,
 
 bool has_other_cover(const CoverPeriods& periods, const PolicyId& id,
                      std::uint32_t discharged_day) {
+  const auto own = std::ranges::find(periods, id, &CoverPeriod::id);
+  const std::string number = own == periods.end() ? "" : own->number;
   return std::ranges::any_of(periods, [&](const CoverPeriod& one) {
+    if (!number.empty() && !one.number.empty() && one.number != number) return false;
     return one.id != id && one.policy.phase == contracts::PolicyPhase::active &&
            one.policy.from_day <= discharged_day && discharged_day <= one.policy.to_day;
   });

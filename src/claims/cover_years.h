@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <string>
 #include <vector>
 
 #include "contracts/adjudication/decision.h"
@@ -15,6 +16,7 @@ struct CoverPeriod {
   contracts::PolicyState policy;
   std::uint32_t agreed_last_day = 0;  ///< before any early end
   TimeMs last_day_set_at{};           ///< by an end or its correction, since protocol version 4
+  std::string number{};               ///< tells the numbers of one person apart; empty: not known
 
   TimeMs changed_at() const {
     return std::max({policy.enrolled_at, policy.life.ended_at, last_day_set_at});
@@ -45,7 +47,7 @@ std::vector<PolicyId> year_at(CoverPeriods periods, const PolicyId& id, TimeMs t
 TimeMs first_enrolment(CoverPeriods periods, const contracts::PolicyState& own,
                        std::uint32_t gap_days);
 
-/// GrantFacts::has_other_cover.
+/// GrantFacts::has_other_cover. No hospital files the bill under a policy of another number.
 bool has_other_cover(const CoverPeriods& periods, const PolicyId& id, std::uint32_t discharged_day);
 
 /// The place of a decision of engine 4, which states its day but no invoice. Among the bills of one

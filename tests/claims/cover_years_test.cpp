@@ -60,6 +60,10 @@ TEST_CASE("only another active policy takes a discharge from run-off cover") {
   CoverPeriods all = {period_of_days(1, 1, 365, 365), period_of_days(2, 366, 730, 730)};
   CHECK_FALSE(has_other_cover(all, all[0].id, 365));
   CHECK(has_other_cover(all, all[0].id, 366));
+  all[0].number = "BIRT123456789";
+  all[1].number = "999999198806150011";
+  CHECK_FALSE(has_other_cover(all, all[0].id, 366));
+  all[1].number = all[0].number;
   all[1].policy.phase = contracts::PolicyPhase::pending;
   CHECK_FALSE(has_other_cover(all, all[0].id, 366));
 }

@@ -15,7 +15,7 @@ std::string number_or_cause(const Result<PersonNumber>& read) {
   return read ? read->number : read.error().context;
 }
 
-/// `identifiers`: the ends of their systems and their values. They stand before the resident number.
+/// `identifiers`: ends of their systems, and their values. They stand before the resident number.
 std::string patient_number(const std::vector<std::pair<std::string, std::string>>& identifiers,
                            bool has_resident = false, const std::vector<std::string>& added = {}) {
   std::string text = small_bundle();

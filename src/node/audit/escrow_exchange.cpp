@@ -7,6 +7,7 @@
 #include "ledger/members.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/claims/years/cover_history.h"
+#include "node/persons/pseudonyms/proven_numbers.h"
 #include "node/runtime/founding/institution_card.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/posted_openings.h"
@@ -62,6 +63,10 @@ Bytes answer_escrow_reader(const Services& services, const Commitment& id) {
     return told;
   if (auto sums = seal_policy_sums(services, contracts::id_cast<PolicyId>(id)))
     return *std::move(sums);
+  const auto reader = escrow_key_of(services.members());
+  if (const auto forms = forms_of_added_numbers(services, id); forms && reader) {
+    if (auto sealed = crypto::seal(*reader, encode(*forms))) return *std::move(sealed);
+  }
   auto kept = services.openings.find(id);
   return kept ? std::move(kept->escrow) : Bytes{};
 }

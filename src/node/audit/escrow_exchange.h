@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "contracts/claims/state.h"
-#include "node/audit/escrow_messages.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/mesh/escrow_messages.h"
 
 namespace baolian::node {
 

@@ -9,13 +9,13 @@ from datetime import date
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from insurance.policy_life import ADJUSTER, CLERK, HOSPITAL, INSURER, NUMBERS, OFFICER, TERMS, Scene, product
-from support import network
+from support import local_rows, network
 from support.network import bundles, check
 from support.settlement_network import City, bill, calendar
 
 YEAR = ("--from", "2027-01-01", "--to", "2027-12-20")
 SYSTEMS = "https://baolian.example/fhir/NamingSystem/"
-CHILD, NEWBORN = "HMPH12345678", "999999202701010011"
+CHILD, CERTIFICATE, NEWBORN = "HMPH12345678", "BIRT123456789", "999999202701010011"
 
 
 def publish(scene: Scene, scope: str, deductible: str, ratio: str) -> str:
@@ -129,7 +129,7 @@ def same_moment(scene: Scene, relatives: list[str], stranger: str) -> None:
 
 def added_number(scene: Scene, terms: str, guardian: str, insured: str) -> None:
     """80 % above 5,000.00 a year."""
-    old = "BIRT123456789"
+    old = CERTIFICATE
     scene.city.ask(OFFICER, "/v1/agreed-lists", {
         "persons": [{"value": one, "guardian": guardian} for one in (old, NEWBORN)], "grantee": scene.insurer, "to": "2030-12-31", **TERMS})
     policy, = scene.enrol([old], terms, agreed=False, birth="2027-01-01", guardian=guardian)
@@ -158,6 +158,22 @@ def added_number(scene: Scene, terms: str, guardian: str, insured: str) -> None:
         scene.expect(one, to="2027-12-20")
 
 
+def lost_rows(scene: Scene, terms: str, relatives: list[str]) -> None:
+    """As after a restore: the year is held until the enrolment is repeated."""
+    with local_rows.of_node(scene.net, INSURER) as rows:
+        for key in rows.keys(155, 255):  # enrolled policies, and the tables 264 to 267
+            if key[0] == 155 or key[1] in range(8, 12):
+                rows.delete(key)
+    scene.city.wait("the insurer", lambda: (scene.net.status(INSURER, quiet=True) or {}).get("ready"))
+    claim = report(scene, stay(relatives[1], "2027-07-01", "1000", "0"))
+    scene.city.wait("an adjuster's turn", lambda: scene.city.claim(INSURER, claim).get("state") == "in_review")
+    scene.policy("enrol", "--person-file", scene.file(*relatives), "--product", terms, *YEAR, "--family", "F-2", "--skip-enrolled")
+    decided(scene, report(scene, stay(relatives[1], "2027-07-05", "500", "0")), 50000)
+    again = scene.policy("add-number", "--person-file", scene.file(CERTIFICATE), "--new-file", scene.file(NEWBORN), "--output", scene.net.root / "no.json")
+    check(again == {"restored": 1}, f"the numbers are joined again: {again}")
+    expect(scene, scene.policy("list", "--person", NEWBORN)["policies"][0]["policy"], granted_fen=240000)
+
+
 def test(_make: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2026, 12, 22)) as days:
         city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"))
@@ -174,6 +190,7 @@ def test(_make: object, options: argparse.Namespace) -> None:
             added_number(scene, own, mother, insured)
             family(scene, mother, father, policies)
             same_moment(scene, relatives, stranger)
+            lost_rows(scene, shared, relatives)
         finally:
             city.close(options.keep)
 

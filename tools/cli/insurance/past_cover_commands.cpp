@@ -101,6 +101,7 @@ Result<json> prepare_number(Context& context, const NumberFiles& named) {
   TRY(const std::string old, read_one_person(context, "", named.old));
   TRY(const std::string added, read_one_person(context, "", named.added));
   TRY(json answer, context.call<v1::AddNumber>({.person = {old}, .new_person = {added}}));
+  if (answer.contains("restored")) return json{{"restored", answer["restored"]}};
   TRY(write_whole(named.output, answer));
   return json{{"file", named.output}, {"policies", answer["parts"].size()}};
 }
@@ -235,9 +236,12 @@ void add_number_command(CLI::App& group, Context& context) {
   const auto added = add_required(*command, "--new-file", "file with the new number; - = stdin");
   const auto output = add_required(*command, "--output", "the file to write");
   command->callback([old, added, output, &context] {
-    show(context, prepare_number(context, {*old, *added, *output}),
-         "{policies:d} policies in {file}; next: baolian policy approve, by an officer of the "
-         "bureau\n");
+    show(context, prepare_number(context, {*old, *added, *output}), [](const json& answer) {
+      print_filled(answer, answer.contains("restored")
+                               ? "{restored:d} policies are joined again; nothing is to be signed\n"
+                               : "{policies:d} policies in {file}; next: baolian policy approve, "
+                                 "by an officer of the bureau\n");
+    });
   });
 }
 

@@ -482,6 +482,8 @@ void print_class_change(const json& answer) {
       fmt::print("its claims wait for a consent: repeat this with a new --consent-code-file\n");
     }
   }
+  if (answer.contains("has_other_number"))
+    fmt::print("it has only one of the person's numbers: run baolian policy add-number again\n");
   fmt::print("no premium is debited or refunded; settle any difference with the policyholder\n");
 }
 

@@ -8,8 +8,8 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/signing.h"
-#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/persons/pseudonyms/policy_days.h"
+#include "node/persons/pseudonyms/proven_numbers.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -83,11 +83,15 @@ bool does_list_count(const Services& services, const PublicContents& contents, c
   return true;
 }
 
-/// At the insurer, also those under the person's other numbers.
-Policies policies_of(const Services& services, const Person& person, const InstitutionId& insurer) {
-  Subjects subjects = person.lasting(insurer);
-  if (insurer == services.self) subjects.append_range(subjects_of_insured(services, person.number));
-  return policies_under(services.state(), subjects);
+/// Another node than the insurer's must ask for added numbers, so it does that only if it has to.
+Policies policies_of(const Services& services, const Person& person,
+                     const contracts::PolicyState& policy, const std::vector<PolicyId>& stated) {
+  Policies own = policies_under(services.state(), person.lasting(policy.insurer()));
+  const auto is_own = [&](const PolicyId& id) {
+    return std::ranges::contains(own, id, &Policies::value_type::first);
+  };
+  if (policy.insurer() != services.self && std::ranges::all_of(stated, is_own)) return own;
+  return policies_of_all_numbers(services, person, policy);
 }
 
 /// With the policies that were enrolled by the time `until`. One that was ended since, and that a
@@ -102,8 +106,7 @@ Result<void> find_unbroken_cover(const Services& services, const CaseFile& file,
     return fail(Errc::timed_out,
                 "the key holders do not answer, so earlier policies are not known");
   }
-  Policies others = policies_of(services, person, policy.insurer());
-  if (policy.insurer() != services.self) add_stated_policies(services, stated, others);
+  Policies others = policies_of(services, person, policy, stated);
   std::erase_if(others, [&](const auto& one) { return one.second.enrolled_at > until; });
   for (auto& [id, other] : others) {
     other = claims::policy_as_of(services.state(), id, other, until);
@@ -142,19 +145,9 @@ Result<bool> does_enrolment_hold(const Services& services, const CaseFile& file,
     return fail(Errc::timed_out,
                 "the key holders do not answer, so earlier policies are not known");
   }
-  Policies all = policies_of(services, person, policy.insurer());
-  if (policy.insurer() == services.self)
-    return std::ranges::any_of(all, fits, &Policies::value_type::second);
-  add_stated_policies(services, stated.facts.grant->policies, all);
-  // An earlier policy can repeat a still older one, whose number only the insurer knows.
-  const auto may_fit = [&](const contracts::PolicyState& one) {
-    return fits(one) ||
-           (one.product == policy.product && one.from_day < policy.from_day &&
-            is_backdated(services, one) &&
-            stated.policy.enrolled_day <
-                contracts::civil_day(one.enrolled_at, services.genesis.utc_offset_minutes));
-  };
-  return std::ranges::any_of(all, may_fit, &Policies::value_type::second);
+  const auto state = &Policies::value_type::second;
+  return std::ranges::any_of(policies_of(services, person, policy, {}), fits, state) ||
+         std::ranges::any_of(policies_of_all_numbers(services, person, policy), fits, state);
 }
 
 /// An answer of "no" favours the person, so it needs no proof.

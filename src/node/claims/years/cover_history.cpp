@@ -13,8 +13,8 @@
 #include "node/claims/years/families.h"
 #include "node/claims/years/policy_years.h"
 #include "node/claims/years/recompute.h"
-#include "node/persons/pseudonyms/added_numbers.h"
 #include "node/persons/pseudonyms/person_policies.h"
+#include "node/persons/pseudonyms/proven_numbers.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -95,22 +95,29 @@ class HistoryReader {
     if (!person.has(file_.claim.subject)) {
       return fail(Errc::evidence_invalid, "the bill names another person than the policy");
     }
+    person_ = person;
     Subjects subjects = person.lasting(insurer);
     subjects.push_back(file_.claim.subject);
-    subjects.append_range(subjects_of_insured(services_, person.number));
-    own_ = policies_under(state(), subjects);
-    take_periods();
+    take_periods(policies_under(state(), subjects));
+    if (insurer == services_.self) take_added_numbers();
     TRY(const auto family, policies_of_relatives(services_, year_));
     for (const PolicyId& one : family) take_relative(one);
     return ok();
   }
 
-  void take_periods() {
-    for (const auto& [id, policy] : own_) {
-      if (policy.product == file_.claim.product && note_total(id))
-        out_.periods.push_back(claims::cover_period(state(), id, policy));
+  void take_periods(const Policies& own) {
+    for (const auto& [id, policy] : own) {
+      if (policy.product != file_.claim.product || !note_total(id)) continue;
+      out_.periods.push_back(claims::cover_period(state(), id, policy));
+      out_.periods.back().number = person_.has(policy.subject) ? person_.number : "another";
     }
     year_ = claims::year_at(out_.periods, file_.claim.policy, TimeMs{});
+  }
+
+  void take_added_numbers() {
+    const auto policy = contracts::find_policy(state(), file_.claim.policy);
+    if (policy && !std::exchange(has_added_numbers_, true))
+      take_periods(policies_of_all_numbers(services_, person_, *policy));
   }
 
   void take_relative(const PolicyId& id) {
@@ -127,8 +134,8 @@ class HistoryReader {
   void take_stated_policies() {
     for (const AuditedDecision& one : out_.decisions) {
       if (!one.stated.grant || !is_in_year(one.policy)) continue;
-      add_stated_policies(services_, one.stated.grant->policies, own_);
-      take_periods();
+      const auto is_known = [&](const PolicyId& id) { return totals_.contains(id); };
+      if (!std::ranges::all_of(one.stated.grant->policies, is_known)) take_added_numbers();
       if (!one.bill.product->has_family_deductible()) continue;
       for (const PolicyId& relative : one.stated.grant->family) take_relative(relative);
     }
@@ -366,7 +373,8 @@ class HistoryReader {
   const AuditSources& sources_;
   const CaseFile& file_;
   claims::CoverHistory out_;
-  Policies own_;
+  Person person_;
+  bool has_added_numbers_ = false;
   std::map<PolicyId, GroupElement> totals_;  ///< before their claims were read
   std::vector<PolicyId> year_;
   std::map<ClaimId, contracts::ClaimState> claims_;

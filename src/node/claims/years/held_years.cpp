@@ -9,6 +9,7 @@
 #include "node/claims/years/owed_grants.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/case_answers.h"
+#include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/tables.h"
 
@@ -129,6 +130,27 @@ void add_destroyed_bills(const Services& services, const OpenedYear& year,
   }
 }
 
+/// Whether a restore has lost a family number or an added number on which the year builds.
+bool lacks_links(const Services& services, const OpenedYear& year) {
+  if (year.may_lack_family && !services.store.has(kEnrolledPolicies, year.policies.front()))
+    return true;
+  const ledger::StateReader& state = services.state();
+  const auto is_lost_relative = [&](const PolicyId& id) {
+    return !std::ranges::contains(year.family, id) && !claims::total_of(state, id).is_zero();
+  };
+  return std::ranges::any_of(year.standing, [&](const auto& one) {
+    const SettlementFile& decided = one.second.settlement;
+    const auto is_lost_number = [&](const PolicyId& id) {
+      if (std::ranges::contains(year.policies, id)) return false;
+      const auto other = contracts::find_policy(state, id);
+      return other && other->holds_its_days() && other->from_day == decided.policy.from_day;
+    };
+    const auto& grant = decided.facts.grant;
+    return grant && (std::ranges::any_of(grant->family, is_lost_relative) ||
+                     std::ranges::any_of(grant->policies, is_lost_number));
+  });
+}
+
 }  // namespace
 
 Result<std::vector<YearHold>> holds_of_year(const Services& services, const OpenedYear& year) {
@@ -170,6 +192,12 @@ Result<std::vector<YearHold>> holds_of_year(const Services& services, const Open
           "the earlier policy's current sums");
     }
     has_earlier_sums = has_earlier_sums || !claims::total_of(services.state(), policy).is_zero();
+  }
+  const Hash key = cause_of(HoldKind::links_lost, year.policies.front());
+  if (lacks_links(services, year) && !is_answered(services.store, key)) {
+    out.push_back({"links_lost", key,
+                   "a restore has lost a family number or an added number of this year; import the "
+                   "list or add the number again"});
   }
   add_destroyed_bills(services, year, out);
   return out;

@@ -15,7 +15,8 @@ enum class HoldKind : std::uint8_t {
   sums_carried_over,
   paid_outside,
   collected_outside,
-  bill_destroyed
+  bill_destroyed,
+  links_lost
 };
 
 /// PayoutCase::cause.

@@ -10,6 +10,7 @@
 #include "node/claims/years/families.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/tables.h"
 
@@ -196,6 +197,10 @@ Result<void> add_policy_to_year(const Services& services, const PublicContents& 
 Result<void> add_relatives(const Services& services, const PublicContents& contents,
                            OpenedYear& out) {
   TRY(out.family, policies_of_relatives(services, out.policies));
+  if (!services.store.has(kEnrolledPolicies, out.policies.front())) {
+    const auto terms = class_terms_of(services, contents, out.policies.front());
+    out.may_lack_family = terms && terms->of_class().has_family_deductible();
+  }
   if (out.family.empty()) return ok();
   if (out.family.size() > contracts::kFamilyPoliciesMax)
     return fail(Errc::limit_exceeded, "the family has more than 64 policies");
@@ -223,7 +228,10 @@ Result<claims::CoverPeriods> cover_periods_of(const Services& services, const Po
   TRY(const auto all, policies_of_same_person(services, policy));
   claims::CoverPeriods out;
   for (const auto& [id, one] : all) {
-    if (one.product == own->product) out.push_back(claims::cover_period(services.state(), id, one));
+    if (one.product != own->product) continue;
+    out.push_back(claims::cover_period(services.state(), id, one));
+    TRY(const auto enrolled, services.store.get(kEnrolledPolicies, id));
+    if (enrolled) out.back().number = enrolled->person;
   }
   return out;
 }

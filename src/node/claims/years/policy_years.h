@@ -40,6 +40,7 @@ struct OpenedYear {
   std::map<ClaimId, StandingDecision> standing;    ///< of each bill
   std::vector<PolicyId> family;                    ///< from policies_of_relatives()
   TimeMs family_decided_at;                        ///< their newest standing decision
+  bool may_lack_family = false;                    ///< a restore has lost its enrolment
   std::map<Commitment, BalanceOpening> payouts{};  ///< of the decisions that make up the totals
 
   /// Null if the claim has no payout.

@@ -173,6 +173,9 @@ Result<v1::ChangeClass::Out> change_class(const ApiCall& call, const v1::ChangeC
     if (!successor)
       return api::bad_body("another policy has some of these days; see 'policy list'");
   }
+  TRY(const auto row, services.store.get(kEnrolledPolicies, id));
+  TRY(const auto numbers, numbers_of_person(services, row ? row->person : ""));
+  if (numbers.size() > 1) out.has_other_number = true;
   out.policy = successor->id;
   out.has_consent = has_confirmed_consent(services, successor->id);
   return out;

@@ -296,6 +296,16 @@ Result<LineNote> check_new_line(const Services& services, const EnrolmentRequest
   return LineNote{fits ? LineCode::none : LineCode::wrong_family};
 }
 
+void put_line(const Services& services, const PolicyId& policy, const EnrolmentRequest::Line& line,
+              Changes& changes) {
+  changes.put(kEnrolledPolicies, policy, line.row);
+  if (line.manual_review) changes.put(kHeldPolicies, policy, *line.manual_review);
+  if (const std::string& holder = line.row.holder; !holder.empty())
+    changes.put(kPoliciesOfHolders, {holder_key(services, holder), policy}, {});
+  if (line.family) put_family_member(*line.family, policy, changes);
+  if (line.repeats) put_repetition(services, *line.repeats, {policy, line.row.person}, changes);
+}
+
 LineCode code_for_list(const EarlierPolicies& earlier, bool again) {
   if (earlier.has_died) return LineCode::died;
   if (earlier.until_the_end) return LineCode::already;
@@ -498,6 +508,7 @@ Result<EnrolmentRequest> read_enrolment(const ApiCall& call, const v1::Enrolment
   TRY(EnrolledProduct product, read_enrolled_product(call, in, is_list));
   out.content.product = product.id;
   out.content.product_version = product.version;
+  out.has_families = product.has_families;
   out.is_new_policy_year = in.choices.new_policy_year;
   const v1::ScopeInput limits{
       .purposes = in.purposes, .classes = in.classes, .level_max = in.level_max};
@@ -573,6 +584,7 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
   std::vector<KeptForm> forms;
   std::vector<EnrolmentRequest::Line> lines;
   std::map<Salt, std::size_t> families;
+  Changes lost;
   const auto refuse_line = [&](const auto& line, const LineNote& why) -> Result<void> {
     if (!is_list) return bad_body("person " + std::to_string(line.place) + ": " + why.reason());
     add_refusal(request, line.place, why);
@@ -601,7 +613,10 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
     const bool is_first = seen.insert(line.row.person).second;
     if (code == LineCode::already || !is_first) {
       request.skipped.push_back(line.place);
-      if (is_first && earlier.until_the_end) request.policies_had.push_back(*earlier.until_the_end);
+      if (!is_first || !earlier.until_the_end) continue;
+      request.policies_had.push_back(*earlier.until_the_end);
+      if (request.has_families && !services.store.has(kEnrolledPolicies, *earlier.until_the_end))
+        put_line(services, *earlier.until_the_end, line, lost);  // by a restore
       continue;
     }
     TRY(line.manual_review, mark_of_renewed(services, earlier));
@@ -615,6 +630,7 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
     forms.push_back(request.forms.forms[i]);
     lines.push_back(line);
   }
+  if (lost.size() > 0) services.store.commit(std::move(lost));
   if (!request.skipped.empty() && !is_list && !in.skip_enrolled) {
     return fail(Errc::already_exists,
                 std::to_string(request.skipped.size()) +
@@ -643,18 +659,10 @@ void keep_enrolment(const ApiCall& call, EnrolmentRequest& request) {
   request.forms.taken_by = call.member.member.signing_key;
   Changes changes;
   put_forms(changes, request.forms);
-  const std::string& holder = request.lines.front().row.holder;
-  const Salt key = holder_key(call.services, holder);
   for (std::size_t i = 0; i < request.lines.size(); ++i) {
     const PolicyId policy = contracts::policy_id(request.content.lines[i]);
-    changes.put(kEnrolledPolicies, policy, request.lines[i].row);
-    if (const auto& note = request.lines[i].manual_review)
-      changes.put(kHeldPolicies, policy, *note);
+    put_line(call.services, policy, request.lines[i], changes);
     if (request.is_new_policy_year) changes.put(kNewPolicyYears, policy, {});
-    if (!holder.empty()) changes.put(kPoliciesOfHolders, {key, policy}, {});
-    if (const auto& family = request.lines[i].family) put_family_member(*family, policy, changes);
-    if (const auto& old = request.lines[i].repeats)
-      put_repetition(call.services, *old, {policy, request.lines[i].row.person}, changes);
   }
   call.services.store.commit(std::move(changes));
 }

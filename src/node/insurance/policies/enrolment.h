@@ -41,6 +41,7 @@ struct EnrolmentRequest {
   KeptForms forms;
   std::vector<Line> lines{};
 
+  bool has_families = false;
   bool is_repetition = false;  ///< under an added number
   bool is_new_policy_year = false;
   std::vector<v1::RefusedPerson> refused{};

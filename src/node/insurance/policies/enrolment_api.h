@@ -132,7 +132,9 @@ struct AddNumber {
   RECORD(In,
       (PersonInput, person, "the number under which the person is insured", .is_required = true),
       (PersonInput, new_person, "the new number", .is_required = true));
-  RECORD(Out, (std::vector<PreparePastCover::Out>, parts, "one for each policy"));
+  RECORD(Out, 
+      (std::vector<PreparePastCover::Out>, parts, "one for each policy"),
+      (Omitted<std::uint64_t>, restored, "links that a restore had lost; nothing to sign"));
 };
 
 }  // namespace baolian::node::v1

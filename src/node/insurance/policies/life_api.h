@@ -52,7 +52,7 @@ RECORD(OfficerPart,
 
 RECORD(PreparedChange,
     (Inline<Changed>, changed, ""),
-    (Omitted<OfficerPart>, for_officer, "what a clearing centrer of the bureau must sign first"));
+    (Omitted<OfficerPart>, for_officer, "what an officer of the bureau must sign first"));
 
 RECORD(PremiumInput,
     (std::optional<std::string>, policy, "its id"),
@@ -164,7 +164,7 @@ struct ChangeClass {
         NAMED_INPUT("class", premium_class, "id or name of the new class", .is_required = true),
         INPUT(from, "its first day: tomorrow or later", .is_required = true),
         INPUT(code, "the person's one-time code for an end"),
-        INPUT(form, "in place of `code`: number of the form that a clearing centrer approves"),
+        INPUT(form, "in place of `code`: number of the form that an officer approves"),
         INPUT(consent_code, "the person's one-time code for the new policy's consent"),
         INPUT(without_consent_code, "the bureau's list has the person, or the consent follows"),
     };
@@ -172,9 +172,10 @@ struct ChangeClass {
   RECORD(Out,
       (Omitted<PolicyId>, policy, "the new one"),
       (bool, has_consent, "its consent has effect"),
+      (Omitted<bool>, has_other_number, "the new policy lacks it; add the number again"),
       (Omitted<std::uint64_t>, old_premium_fen, "whole premium of the old class"),
       (Omitted<std::uint64_t>, new_premium_fen, "of the new one"),
-      (Omitted<OfficerPart>, for_officer, "what a clearing centrer of the bureau must sign first"));
+      (Omitted<OfficerPart>, for_officer, "what an officer of the bureau must sign first"));
 };
 
 }  // namespace baolian::node::v1

@@ -1,6 +1,7 @@
 #include "node/insurance/policies/number_addition.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "contracts/parameters.h"
 #include "contracts/policies/policies.h"
@@ -15,9 +16,6 @@
 
 namespace baolian::node {
 namespace {
-
-/// In the form of the new policy, before the id of the old one.
-constexpr std::string_view kRepeatsMark = "repeats policy ";
 
 bool repeats_terms(const Services& services, const PolicyId& id,
                    const contracts::PoliciesEnrol& content, const contracts::EnrolLine& line) {
@@ -56,9 +54,35 @@ Result<Policies> policies_to_repeat(const Services& services, const std::string&
       return api::bad_body("the new number has its own policy of this product");
     }
   }
-  if (!out.empty()) return out;
-  if (is_joined) return api::bad_body("the person's policies have this number already");
+  if (!out.empty() || is_joined) return out;
   return fail(Errc::not_found, "the old number has no policy here whose bills can still be filed");
+}
+
+/// A restore can lose the rows of a repetition that is on the chain. Returns how many it wrote.
+Result<std::uint64_t> restore_repetitions(const Services& services, const std::string& old,
+                                          const std::string& added) {
+  TRY(const Person person, services.pseudonyms.find(added, {.audience = services.self}));
+  const Policies earlier = policies_under(services.state(), subjects_of_insured(services, old));
+  Changes changes;
+  std::uint64_t out = 0;
+  for (const auto& [id, one] : policies_under(services.state(), person.lasting(services.self))) {
+    const auto repeated = std::ranges::find_if(earlier, [&](const auto& other) {
+      const auto terms = [](const contracts::PolicyState& of) {
+        return std::tie(of.product, of.product_version, of.premium_class, of.from_day, of.to_day);
+      };
+      return terms(other.second) == terms(one) && other.second.enrolled_at < one.enrolled_at;
+    });
+    if (repeated == earlier.end() || services.store.has(kEnrolledPolicies, id)) continue;
+    TRY(const auto kept, services.store.get(kEnrolledPolicies, repeated->first));
+    EnrolledPolicy row = kept.value_or(EnrolledPolicy{{}, old});
+    changes.put(kEnrolledPolicies, repeated->first, row);
+    put_repetition(services, {repeated->first, row.person}, {id, added}, changes);
+    row.person = added;
+    changes.put(kEnrolledPolicies, id, row);
+    ++out;
+  }
+  if (out > 0) services.store.commit(std::move(changes));
+  return out;
 }
 
 Result<api::EnrolmentRequest> read_repetition(const ApiCall& call, const PolicyId& id,
@@ -74,7 +98,7 @@ Result<api::EnrolmentRequest> read_repetition(const ApiCall& call, const PolicyI
   v1::EnrolmentInput in = api::same_enrolment(services, old, *row);
   v1::EnrolLineInput& line = in.lines.front();
   line.person = v1::PersonInput{number};
-  line.form = std::string(kRepeatsMark) + id.hex();
+  line.form = repetition_reference(id);
   if (!api::read_guardian(services, row->guardian, number)) line.guardian.reset();  // of age now
   TRY(api::EnrolmentRequest out, api::read_enrolment(call, in, /*is_list=*/false));
   api::EnrolmentRequest::Line& own = out.lines.front();
@@ -93,9 +117,19 @@ Result<v1::AddNumber::Out> add_number(const ApiCall& call, const v1::AddNumber::
   const Services& services = call.services;
   TRY(const RequestId request, api::request_id(call, call.body));
   TRY(const std::string old, v1::number_of(services, in.person));
-  TRY(const std::string added, v1::number_of(services, in.new_person));
+  TRY(std::string added, v1::number_of(services, in.new_person));
   if (old == added) return api::bad_body("the new number is the old one");
-  TRY(const Policies policies, policies_to_repeat(services, old, added));
+  TRY(const std::uint64_t restored, restore_repetitions(services, old, added));
+  if (restored > 0) {
+    TRY(api::log_action(services, call.member, "policy add-number", "after a restore", ""));
+    return v1::AddNumber::Out{.restored = restored};
+  }
+  TRY(Policies policies, policies_to_repeat(services, old, added));
+  // After a change of class or a renewal, it can be the old number that lacks a policy.
+  if (policies.empty()) {
+    TRY(policies, policies_to_repeat(services, std::exchange(added, old), old));
+  }
+  if (policies.empty()) return api::bad_body("the person's policies have this number already");
   const auto bureaus = bureaus_for(services, PolicyId{});
   if (bureaus.empty()) return fail(Errc::not_found, "this chain has no bureau that could sign");
   v1::AddNumber::Out out;
@@ -126,7 +160,7 @@ Result<std::optional<std::string>> repeated_person(const Services& services,
   if (!plain) return api::bad_body("this file is damaged, or sealed to another institution");
   TRY(const auto proof, decode<ShownPolicies>(plain->view()));
   for (const auto& [id, person] : persons_of_policies(services, line.subject.audience, proof)) {
-    if (paper.substr(kRepeatsMark.size()) == id.hex() && repeats_terms(services, id, content, line))
+    if (paper == repetition_reference(id) && repeats_terms(services, id, content, line))
       return std::optional(person);
   }
   return api::bad_body("the file shows something else than the operation says; prepare it again");

@@ -18,6 +18,12 @@ inline Result<bool> repeats_policy(const Services& services, const PolicyId& pol
   return repeated.has_value();
 }
 
+/// In the enrolment form of the new policy.
+inline constexpr std::string_view kRepeatsMark = "repeats policy ";
+inline std::string repetition_reference(const PolicyId& old) {
+  return std::string(kRepeatsMark) + old.hex();
+}
+
 /// The policy that it repeats, or else itself.
 Result<PolicyId> original_policy(const Services& services, const PolicyId& policy);
 

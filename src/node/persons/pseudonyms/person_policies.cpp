@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
 #include "node/persons/pseudonyms/added_numbers.h"
 #include "node/runtime/store/enrolled_policies.h"
@@ -33,19 +32,6 @@ Policies policies_under(const ledger::StateReader& state,
   }
   sort_by_enrolment(out);
   return out;
-}
-
-bool is_backdated(const Services& services, const contracts::PolicyState& policy) {
-  return policy.from_day <
-         contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes);
-}
-
-void add_stated_policies(const Services& services, const std::vector<PolicyId>& stated,
-                         Policies& own) {
-  Policies all = own;
-  for (const PolicyId& id : stated) add_policy_once(services.state(), id, all);
-  if (std::ranges::any_of(all, [&](const auto& one) { return is_backdated(services, one.second); }))
-    own = std::move(all);
 }
 
 Result<Policies> policies_of_same_person(const Services& services, const PolicyId& id) {

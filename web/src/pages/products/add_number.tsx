@@ -14,17 +14,20 @@ const words = defineWords({
   ],
   old: (number: string) => [`原证件号码：${number}`, `Insured as ${number}`],
   added: ['新证件号码', 'New ID number'],
+  restored: ['两个号码已重新关联，无需签字。', 'The numbers are joined again. Nothing is to be signed.'],
   saved: ['文件已保存。经医保局签字后，请在本页提交。', 'The file is saved. Send it on this page once the bureau has signed it.'],
 });
 
 function NumberForm({ person }: { person: string }) {
   const [added, setAdded] = useState('');
+  const [isSaved, setSaved] = useState(true);
   const write = useWrite();
   const prepare = () =>
     write.run(async (client) => {
       const body = { person: { value: person }, new_person: { value: normalized(added) } };
       const { parts } = await client.post('/v1/policies/numbers', { body });
-      saveJson(`add-number-${shortId(parts[0]?.request_id ?? '')}.json`, { parts });
+      setSaved(parts.length > 0);
+      if (parts.length > 0) saveJson(`add-number-${shortId(parts[0]?.request_id ?? '')}.json`, { parts });
     });
   return (
     <Form onSubmit={prepare}>
@@ -34,7 +37,7 @@ function NumberForm({ person }: { person: string }) {
         <PersonField label={words.added} required value={added} onChange={setAdded} />
       </div>
       <WriteButton write={write}>{enrolWords.prepare}</WriteButton>
-      <WriteState write={write} done={words.saved} />
+      <WriteState write={write} done={isSaved ? words.saved : words.restored} />
     </Form>
   );
 }

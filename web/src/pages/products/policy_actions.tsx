@@ -260,7 +260,9 @@ function ClassForm({ policy, terms }: Props & { terms: Terms }) {
     const body = { policy: policy.policy, class: chosen, from, without_consent_code: hasNoCode, ...evidence };
     const answer = await client.post('/v1/policies/change-class', { body });
     if (answer.for_officer) return saveForOfficer(answer.for_officer);
-    return () => (answer.has_consent ? words.classChanged : words.classNeedsConsent)(shortId(answer.policy ?? ''));
+    return () =>
+      (answer.has_consent ? words.classChanged : words.classNeedsConsent)(shortId(answer.policy ?? '')) +
+      (answer.has_other_number ? words.addNumberAgain : '');
   };
   const hasEvidence = byOfficer ? form.trim() && hasNoCode : consentCode.trim() || hasNoCode;
   return (

@@ -43,7 +43,15 @@ async function readChanges(file: File): Promise<{ parts: Part[] }> {
 
 function nothingSent() {
   const none = (): string[] => [];
-  return { policies: 0, claims: none(), others: none(), restored: none(), unpaid: none(), lost: none(), enrolled: (): string => '' };
+  return {
+    policies: 0,
+    claims: none(),
+    others: none(),
+    restored: none(),
+    unpaid: none(),
+    lost: none(),
+    enrolled: (): string => '',
+  };
 }
 
 const daysOf = (one: { policy: string; from: string; to: string }) => `${shortId(one.policy)} (${one.from} – ${one.to})`;

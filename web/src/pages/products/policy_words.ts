@@ -22,6 +22,10 @@ export const policyWords = defineWords({
     '免赔额和限额连续计算。系统不扣费、不退费，保费差额请与投保人另行结算。',
     'Deductibles and limits continue. No premium is debited or refunded: settle any difference with the policyholder.',
   ],
+  addNumberAgain: [
+    '新保单只登记了一个证件号码，请再次添加证件号码。',
+    " It has only one of the person's numbers. Add the number again.",
+  ],
   classChanged: (id: string) => [`已变更，新保单为 ${id}。`, `The class is changed. The new policy is ${id}.`],
   classNeedsConsent: (id: string) => [
     `新保单 ${id} 的授权尚未生效，补办授权后方可理赔。`,

@@ -1,0 +1,83 @@
+#include "node/persons/pseudonyms/proven_numbers.h"
+
+#include <algorithm>
+
+#include "contracts/policies/policies.h"
+#include "crypto/sealed_box.h"
+#include "node/persons/pseudonyms/added_numbers.h"
+#include "node/runtime/mesh/escrow_messages.h"
+
+namespace baolian::node {
+namespace {
+
+struct ProvenPolicy {
+  PolicyId id;
+  Subjects subjects;  ///< of its number
+};
+
+Result<ProvenPolicy> policy_of_form(const Services& services, const InstitutionId& insurer,
+                                    const KeptForm& kept) {
+  TRY(const Person person, services.pseudonyms.find(kept.form.person, {.audience = insurer}));
+  for (const contracts::SubjectId& subject : person.lasting(insurer)) {
+    const PolicyId id = contracts::policy_id(subject, commitment_of(kept));
+    if (contracts::find_policy(services.state(), id))
+      return ProvenPolicy{id, person.lasting(insurer)};
+  }
+  return Error{Errc::not_found, {}};
+}
+
+Result<void> add_proven_subjects(const Services& services, const contracts::PolicyState& policy,
+                                 Subjects& known) {
+  const InstitutionId insurer = policy.insurer();
+  TRY(const auto reply,
+      services.peers.call(kEscrowCall, insurer, {{}, {}, policy.consent.evidence}));
+  TRY(const auto plain, crypto::open_sealed(services.keys.vault_encryption(), reply.escrow));
+  TRY(const auto shown, decode<KeptForms>(plain.view()));
+  std::vector<Subjects> joined;
+  for (std::size_t i = 0; i + 1 < shown.forms.size(); i += 2) {
+    TRY(ProvenPolicy added, policy_of_form(services, insurer, shown.forms[i]));
+    TRY(const ProvenPolicy old, policy_of_form(services, insurer, shown.forms[i + 1]));
+    if (read_reference(shown.forms[i].form).paper != repetition_reference(old.id)) continue;
+    joined.emplace_back(std::move(added.subjects)).append_range(old.subjects);
+  }
+  const auto is_reached = [&](const Subjects& one) {
+    return std::ranges::find_first_of(one, known) != one.end();
+  };
+  for (auto next = std::ranges::find_if(joined, is_reached); next != joined.end();
+       next = std::ranges::find_if(joined, is_reached)) {
+    known.append_range(*next);
+    joined.erase(next);
+  }
+  return ok();
+}
+
+}  // namespace
+
+Result<KeptForms> forms_of_added_numbers(const Services& services, const Commitment& evidence) {
+  TRY(const KeptForm own, services.forms.find(evidence));
+  const Policies all =
+      policies_under(services.state(), subjects_of_insured(services, own.form.person));
+  KeptForms out;
+  for (const auto& [id, policy] : all) {
+    TRY(const PolicyId original, original_policy(services, id));
+    const auto old = contracts::find_policy(services.state(), original);
+    if (original == id || !old) continue;
+    TRY(out.forms.emplace_back(), services.forms.find(policy.consent.evidence));
+    TRY(out.forms.emplace_back(), services.forms.find(old->consent.evidence));
+  }
+  return out;
+}
+
+Policies policies_of_all_numbers(const Services& services, const Person& person,
+                                 const contracts::PolicyState& policy) {
+  Subjects subjects = person.lasting(policy.insurer());
+  subjects.push_back(policy.subject);
+  if (policy.insurer() == services.self) {
+    subjects.append_range(subjects_of_insured(services, person.number));
+  } else {
+    (void)add_proven_subjects(services, policy, subjects);
+  }
+  return policies_under(services.state(), subjects);
+}
+
+}  // namespace baolian::node
