@@ -201,6 +201,10 @@ export const yearHoldWords = defineWords({
     '有一笔理赔的账单已销毁，其核定金额与本年度重算结果不符，差额可能在其他理赔中抵扣，自动核定已暂停。核实后重新核定本年度即可恢复。',
     'The year gives another approved benefit to a claim whose bill is destroyed, and other claims could set off the difference. Automatic decisions have stopped until you recompute the year.',
   ],
+  links_lost: [
+    '节点从备份恢复后，缺少本年度的家庭号或已添加的证件号码，自动核定已暂停。请重新导入名单或重新添加证件号码。',
+    'A restore has lost a family number or an added number of this year. Automatic decisions have stopped. Import the list or add the number again.',
+  ],
   sums_carried_over: [
     '后一张保单录有期初累计，重新核定只计入超出原保单当前累计的部分，自动核定已暂停。核实后重新核定本年度即可恢复。',
     'A second policy has opening balances, which count only above the current sums of the first. Automatic decisions have stopped until you recompute the year.',
