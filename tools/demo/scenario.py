@@ -421,8 +421,8 @@ class Story:
         for insurer in ("insurer-a", "insurer-b"):
             self.network.ask(f"{insurer}-compliance", "risk", "publish", str(RULES))
         Settlement(self, expect).play()
-        OrdinaryVisit(self, expect).play()
         CityProduct(self, expect).play()
+        OrdinaryVisit(self, expect).play()
         self.product = self.payments.publish("full-indemnity")
         report = self.zero_touch()
         self.not_insured()

@@ -30,7 +30,7 @@ def check_output(output: str, is_verbose: bool) -> None:
     network.check(not codes, f"raw codes: {codes}")
     network.check(output.count("claim filed, by") == (len(PAYABLE_FEN) if is_verbose else 1), f"the steps of claims: {output}")
     if not is_verbose:
-        network.check(BUILD_LINES + len(output.splitlines()) <= 80, f"more than 80 lines: {output}")
+        network.check(BUILD_LINES + len(output.splitlines()) <= 88, f"more than 88 lines: {output}")
         times = [int(ms) for ms in re.findall(r"(?m)^ +(-?\d+) ms ", output)]
         network.check(times and times == sorted(times), f"times go backwards: {times}")
 

@@ -1,4 +1,4 @@
-/// Replays the calls of one stay, visit or sale, as the platform has executed them. Internal to fhir/.
+/// Replays the calls of a stay, visit or sale, as the platform executed them. Internal to fhir/.
 #pragma once
 
 #include <string>
