@@ -1,5 +1,7 @@
 #include "node/regions/invoices/invoice_office.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <chrono>
 #include <functional>
@@ -70,6 +72,53 @@ std::vector<Obstacle> obstacles_of(const Services& services, const PublicContent
   return out;
 }
 
+/// Those that cover a day of the bill, or would if their premium were paid.
+std::vector<contracts::PolicyState> policies_of_submission(const Services& services,
+                                                           const Submission& row) {
+  const UnfiledEncounter stay = stay_of_submission(row);
+  std::vector<contracts::PolicyState> out;
+  for (const CoveringPolicy& one : covering_policies(services, stay)) out.push_back(one.policy);
+  for (const PolicyId& id : pending_policies(services, stay)) {
+    if (const auto policy = contracts::find_policy(services.state(), id)) out.push_back(*policy);
+  }
+  return out;
+}
+
+/// Without a claim, the person would get neither a decision nor a notice.
+Result<void> check_has_cover(const VisitCovers& visits,
+                             const std::vector<contracts::PolicyState>& policies,
+                             const contracts::ClaimPayload& bill) {
+  const auto may_pay = [&](const contracts::PolicyState& one) {
+    return bill.kind() != contracts::BillKind::outpatient || visits.of_policy(one) != false;
+  };
+  if (std::ranges::any_of(policies, may_pay)) return ok();
+  return api::bad_body(policies.empty() ? "no policy of this person covers the days of this bill; "
+                                          "check them, or return the submission"
+                                        : "no policy of this person pays ordinary visits; check "
+                                          "the kind of the bill, or return the submission");
+}
+
+/// Only the insurers of these policies and the authorities read the bill.
+Result<void> check_readers_have_format_4(const Services& services,
+                                         const std::vector<contracts::PolicyState>& policies) {
+  if (writes_format_4(services)) return ok();
+  std::set<std::string> readers;
+  for (const ledger::Institution& one : services.members().institutions()) {
+    const auto is_its = [&](const auto& policy) { return policy.insurer() == one.id; };
+    if (is_authority(services, one.id) || std::ranges::any_of(policies, is_its))
+      readers.insert(one.name);
+  }
+  std::vector<std::string> names = institutions_without_format_4(services);
+  std::erase_if(names, [&](const std::string& name) { return !readers.contains(name); });
+  if (names.empty()) return ok();
+  return fail(
+      Errc::rejected,
+      fmt::format(
+          "a handed-in invoice needs format 4, which these institutions have not announced: {}. "
+          "Each of their nodes must run release 0.5 or later, and connect once",
+          fmt::join(names, ", ")));
+}
+
 Error reported_invoice_error() {
   return refuse(
       Errc::rejected, contracts::Code::invoice_already_reported,
@@ -116,8 +165,9 @@ Result<void> report_handed_in(const ApiCall& call, const fhir::Discharge& discha
   return refusal_from_text(Errc::rejected, outcome.code + ": " + outcome.message);
 }
 
-/// After a restore, the chain may have the bill of a submission that comes again.
+/// After a restore, the chain may have the bill of a submission that waits, or that comes again.
 Result<void> find_lost_stay(const Services& services, Submission& row, Changes& changes) {
+  if (row.status.state != SubmissionState::waiting || !row.status.stay.is_zero()) return ok();
   TRY(const TimeMs restored_at, last_restore(services.store));
   if (restored_at == TimeMs{}) return ok();
   const std::string number = submission_stay_number(row.status.id);
@@ -126,6 +176,14 @@ Result<void> find_lost_stay(const Services& services, Submission& row, Changes& 
   TRY(tags.ask(/*is_own=*/true));
   row.status.stay = regions::id_of_number(services, number);
   changes.put(kHandedInStays, row.status.stay, Mark());
+  put_submission(services, row, changes);
+  return ok();
+}
+
+Result<void> keep_lost_stay(const Services& services, Submission& row) {
+  Changes changes;
+  TRY(find_lost_stay(services, row, changes));
+  if (changes.size() > 0) services.store.commit(std::move(changes));
   return ok();
 }
 
@@ -266,9 +324,7 @@ Result<InvoiceOffice::Opened> InvoiceOffice::open(const ApiCall& call, const std
     return fail(Errc::busy, "the scans of this invoice have not all arrived");
   }
   // The row may be from a backup, and the decision newer.
-  Changes changes;
-  if (row.status.stay.is_zero()) TRY(find_lost_stay(services_, row, changes));
-  services_.store.commit_later(std::move(changes));
+  TRY(keep_lost_stay(services_, row));
   return Opened{std::move(locked), std::move(row)};
 }
 
@@ -282,7 +338,6 @@ Result<Submission> InvoiceOffice::accept(const ApiCall& call, const v1::AcceptIn
     return fail(Errc::request_conflict, "this invoice was returned; the person hands it in again");
   }
   TRY(TypedBill typed, read_typed_bill(services_, row.person, in.bill));
-  TRY(check_all_read_format_4(services_, "a handed-in invoice"));
   TRY(const SubmittedFiles files, read_files(services_, row));
   fhir::Discharge discharge = handed_in_discharge(std::move(typed), files, in.checked);
   contracts::ClaimPayload& bill = discharge.payload;
@@ -299,13 +354,9 @@ Result<Submission> InvoiceOffice::accept(const ApiCall& call, const v1::AcceptIn
                            in.bill_version));
   }
   TRY(check_invoices_are_free(services_, bill, row.status.stay));
-  const UnfiledEncounter stay = stay_of_submission(row);
-  if (!earlier && covering_policies(services_, stay).empty() &&
-      pending_policies(services_, stay).empty()) {
-    return api::bad_body(
-        "no policy of this person covers the days of this bill; check them, or return the "
-        "submission");
-  }
+  const auto policies = policies_of_submission(services_, row);
+  if (!earlier) TRY(check_has_cover({services_, contents_, {}}, policies, bill));
+  TRY(check_readers_have_format_4(services_, policies));
   TRY(api::log_action(services_, call.member, "invoice accept", row.person, in.checked));
   row.status.decided_at = services_.clock();
   Changes changes;
@@ -352,6 +403,7 @@ Result<Next> InvoiceOffice::reconcile(const Hash& id) {
   const auto locked = locks_.lock({id});
   TRY(auto row, services_.store.get(kSubmissions, id));
   if (!row) return Next::done();
+  TRY(keep_lost_stay(services_, *row));
   SubmissionStatus& status = row->status;
   if (const SubmissionStatus now = status_of(*row); now.state != status.state) {
     status.state = now.state;

@@ -62,8 +62,11 @@ Result<InvoiceSender::Submitted> InvoiceSender::submit(const InstitutionId& offi
   for (;; id = hidden(id)) {
     TRY(auto earlier, services_.store.get(kSubmissions, id));
     if (!earlier) break;
-    if (earlier->status.state <= SubmissionState::accepted)
-      return Submitted{*std::move(earlier), /*is_repeated=*/true};
+    std::vector<Submission> rows{*std::move(earlier)};
+    // The office may have reversed it since the last question.
+    if (rows.front().status.state == SubmissionState::accepted) TRY(refresh(rows));
+    if (rows.front().status.state <= SubmissionState::accepted)
+      return Submitted{std::move(rows.front()), /*is_repeated=*/true};
   }
   TRY(const auto others, submissions_of(services_, person));
   if (std::ranges::count_if(others, [](const auto& one) {
@@ -184,7 +187,7 @@ Result<Next> InvoiceSender::reconcile(const Hash& id) {
   } else if (row.status.state == SubmissionState::erased) {
     has_answered =
         services_.peers.call(kInvoicesCall, row.office, {.ids = {id}, .erases = true}).has_value();
-  } else if (row.parts > 0) {
+  } else if (row.parts > 0 || row.status.state == SubmissionState::accepted) {
     TRY(has_answered, refresh(rows));
   }
   if (has_answered) return next_question(rows.front(), services_.clock());

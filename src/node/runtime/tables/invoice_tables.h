@@ -23,9 +23,12 @@ using SubmissionPart = Number<struct SubmissionPartTag>;
 /// The pieces of the encoded invoices::SubmittedFiles.
 inline constexpr Table<std::pair<Hash, SubmissionPart>, std::string> kSubmissionParts{
     273, "submission_parts", TableClass::work};
+/// The same submissions as kWaitingSubmissions, the oldest first.
+inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kSubmissionQueue{282, "submission_queue",
+                                                                       TableClass::work};
 inline constexpr Table<Hash, Mark> kWaitingSubmissions{274, "waiting_submissions",
                                                        TableClass::work};
-/// At the office. The row is written before the report.
+/// At the office, the row is written before the report. An insurer writes it when it reads the bill.
 inline constexpr Table<EncounterId, Mark> kHandedInStays{275, "handed_in_stays",
                                                          TableClass::permanent};
 

@@ -32,14 +32,13 @@ void erase_submitted_files(Submission& row, Changes& changes) {
   row.parts = 0;
 }
 
-Result<std::vector<Submission>> read_submissions(const Services& services,
-                                                 const std::vector<Hash>& ids) {
+/// In the order of the keys of an index.
+Result<std::vector<Submission>> read_submissions(const Services& services, const auto& keys) {
   std::vector<Submission> out;
-  for (const Hash& id : ids) {
-    TRY(auto row, services.store.get(kSubmissions, id));
+  for (const auto& key : keys) {
+    TRY(auto row, services.store.get(kSubmissions, key.second));
     if (row) out.push_back(*std::move(row));
   }
-  std::ranges::sort(out, {}, [](const auto& one) { return submission_time_key(one.status); });
   return out;
 }
 
@@ -50,7 +49,9 @@ void put_submission(const Services& services, const Submission& row, Changes& ch
   changes.put(kSubmissions, id, row);
   if (row.status.state == SubmissionState::waiting) {
     changes.put(kWaitingSubmissions, id, Mark());
+    changes.put(kSubmissionQueue, {row.status.sent_at, id}, Mark());
   } else {
+    changes.erase(kSubmissionQueue, {row.status.sent_at, id});
     changes.erase(kWaitingSubmissions, id);
   }
   if (row.status.state == SubmissionState::erased) return;
@@ -100,9 +101,9 @@ Result<std::vector<Submission>> submissions_of(const Services& services,
                                                const std::string& person) {
   TRY(const auto keys,
       services.store.keys_of(kSubmissionsOfPersons, {submitter_key(services, person)}));
-  std::vector<Hash> ids;
-  for (const auto& key : keys) ids.push_back(key.second);
-  return read_submissions(services, ids);
+  TRY(auto out, read_submissions(services, keys));
+  std::ranges::sort(out, {}, [](const auto& one) { return submission_time_key(one.status); });
+  return out;
 }
 
 Result<std::vector<Submission>> page_of_submissions(const Services& services, bool only_waiting,
@@ -111,21 +112,11 @@ Result<std::vector<Submission>> page_of_submissions(const Services& services, bo
   std::optional<std::pair<TimeMs, Hash>> last;
   if (after) {
     TRY(const Submission row, find_submission(services, after->hex()));
-    last = submission_time_key(row.status);
+    last = only_waiting ? std::pair(row.status.sent_at, *after) : submission_time_key(row.status);
   }
-  if (!only_waiting) {
-    TRY(const auto keys, services.store.keys(kSubmissionsByTime, last, limit));
-    std::vector<Hash> ids;
-    std::ranges::transform(keys, std::back_inserter(ids), &std::pair<TimeMs, Hash>::second);
-    return read_submissions(services, ids);
-  }
-  TRY(const auto ids, services.store.keys(kWaitingSubmissions, std::nullopt, LocalStore::kAllRows));
-  TRY(auto out, read_submissions(services, ids));
-  std::ranges::reverse(out);
-  std::erase_if(out,
-                [&](const auto& one) { return last && submission_time_key(one.status) >= *last; });
-  out.resize(std::min(out.size(), limit));
-  return out;
+  TRY(const auto keys,
+      services.store.keys(only_waiting ? kSubmissionQueue : kSubmissionsByTime, last, limit));
+  return read_submissions(services, keys);
 }
 
 Result<KeyPage<Hash>> scan_submissions(const Services& services, const std::optional<Hash>& after) {
