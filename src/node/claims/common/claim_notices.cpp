@@ -7,7 +7,7 @@
 #include "node/claims/common/journal.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/key_history.h"
-#include "node/persons/correspondence/service_counters.h"
+#include "node/persons/correspondence/handed_in_bills.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/tasks/staff_task.h"
@@ -163,12 +163,14 @@ void ClaimNotices::as_insurer(NoticeKind kind, const ClaimId& id, std::uint32_t 
 void ClaimNotices::post(NoticeKind kind, const Hash& about, std::uint32_t number,
                         const std::string& person, const contracts::ClaimState* claim,
                         const std::string& amount) {
-  const auto counters = claim ? service_counters(services_, claim->reporter, claim->insurer())
-                              : service_counters(services_, services_.self, InstitutionId{});
+  const EncounterId stay = claim ? claim->encounter : id_cast<EncounterId>(about);
+  const auto counters = claim ? counters_of_stay(services_, stay, claim->reporter, claim->insurer())
+                              : counters_of_stay(services_, stay, services_.self, {});
   NoticePlaces places = notice_places(counters);
   places.amount = amount;
-  const std::string text =
-      notice_text(kind, institution_name(services_.state(), services_.self), places);
+  const std::string text = worded_for_stay(
+      services_, stay,
+      notice_text(kind, institution_name(services_.state(), services_.self), places));
   const auto posted = notices_.post_later({{}, notice_id(kind, about, number), kind, person, text});
   if (!posted) spdlog::error("a person gets no notice: {}", posted.error().context);
 }

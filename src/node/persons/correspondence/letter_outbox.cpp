@@ -12,6 +12,7 @@
 #include "ledger/evidence/evidence_texts.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/corrected_cases.h"
+#include "node/persons/correspondence/handed_in_bills.h"
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/letter_text.h"
 #include "node/persons/correspondence/patient_names.h"
@@ -164,7 +165,7 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   facts.earlier_decisions = decisions_before(services_.state(), id, number).size();
   facts.review_ms =
       contracts::parameter(services_.epoch(), contracts::ParameterId::second_review_ms);
-  facts.counters = service_counters(services_, claim.reporter, services_.self);
+  facts.counters = counters_of_stay(services_, claim.encounter, claim.reporter, services_.self);
   const std::uint32_t version = decision ? decision->payload_version : claim.payload.version;
   facts.name = name_on_bill(services_, {claim.payload.record, version}, facts.person);
   facts.telephone = services_.config.service_telephone;
@@ -195,8 +196,10 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   out.person = facts.person;
   if (decision && decision->owes_explanation()) out.due = decision->explain_due;
   out.asks_for_papers = asks_for_papers;
-  out.text_zh = letter_text(facts, kept.explanation_zh, Language::zh);
-  out.text_en = letter_text(facts, kept.explanation_en, Language::en);
+  out.text_zh = worded_for_stay(services_, claim.encounter,
+                                letter_text(facts, kept.explanation_zh, Language::zh));
+  out.text_en = worded_for_stay(services_, claim.encounter,
+                                letter_text(facts, kept.explanation_en, Language::en));
   return out;
 }
 

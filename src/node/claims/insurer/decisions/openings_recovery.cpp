@@ -13,6 +13,7 @@
 #include "node/claims/common/claim_work.h"
 #include "node/claims/common/deaths.h"
 #include "node/claims/years/grant_checks.h"
+#include "node/persons/correspondence/handed_in_bills.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/letter.h"
@@ -269,6 +270,7 @@ Result<void> OpeningsRecovery::find_person(const ClaimId& id, const contracts::C
     // A corrected bill that contradicts its report may name another person.
     if (const auto file = open_case(services_, contents_, id); file && file->differences.empty()) {
       TRY(note_stated_death(services_, id, file->payload));
+      note_handed_in(services_, claim.encounter, file->payload);
       claimants_.keep(id, file->payload.person.value);
       return write_explanation(*file, content);
     }
