@@ -12,7 +12,7 @@
 #include "contracts/policies/life.h"
 #include "contracts/policies/policies.h"
 #include "crypto/random.h"
-#include "node/persons/correspondence/service_counters.h"
+#include "node/persons/correspondence/handed_in_bills.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/founding/pseudonym_keys.h"
@@ -548,7 +548,7 @@ void ClaimFiler::invite(const contracts::Reported& event) {
   notice.recipient = stay->person;
   notice.text =
       notice_text(notice.kind, institution_name(services_.state(), services_.self),
-                  notice_places(service_counters(services_, services_.self, InstitutionId{})));
+                  notice_places(counters_of_stay(services_, event.encounter, services_.self, {})));
   if (auto posted = notices_.post(notice); !posted) {
     spdlog::error("a person gets no invitation: {}", posted.error().context);
   }

@@ -16,6 +16,7 @@
 #include "node/claims/insurer/desk/missing_contents.h"
 #include "node/claims/insurer/desk/missing_facts.h"
 #include "node/claims/years/held_years.h"
+#include "node/persons/correspondence/handed_in_bills.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -515,6 +516,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     return out;
   }
   claimants_.keep_later(id, out.file.payload.person.value);  // complete() syncs
+  note_handed_in(services_, out.file.claim.encounter, out.file.payload);
   TRY(note_stated_death(services_, id, out.file.payload));
   TRY(contracts::Accumulators accumulators, open_all(out));
   if (const auto& grant = out.file.settlement.grant; grant && grant->is_wrong_person)
@@ -686,6 +688,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   // A bill that differs from the report may name another person.
   TRY(check_reported(drafted.file));
   choose_map(services_, contents_, drafted.file);
+  note_handed_in(services_, drafted.file.claim.encounter, drafted.file.payload);
   claimants_.keep(id, drafted.file.payload.person.value);
   TRY(note_stated_death(services_, id, drafted.file.payload));
   // The letter says why a person decides, and that depends on the terms.

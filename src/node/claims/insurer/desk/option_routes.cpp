@@ -20,6 +20,7 @@
 #include "node/claims/insurer/payments/decision_json.h"
 #include "node/claims/insurer/risk/flag_sentences.h"
 #include "node/persons/correspondence/corrected_cases.h"
+#include "node/persons/correspondence/handed_in_bills.h"
 #include "node/persons/correspondence/letter_text.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/record_access.h"
@@ -84,7 +85,8 @@ v1::DecisionPreview decision_preview(const Services& services, const CaseFile& f
   facts.earlier_decisions =
       decisions_before(services.state(), file.id, file.claim.next_decision).size();
   facts.review_ms = contracts::parameter(services.epoch(), ParameterId::second_review_ms);
-  facts.counters = service_counters(services, file.claim.reporter, services.self);
+  facts.counters =
+      counters_of_stay(services, file.claim.encounter, file.claim.reporter, services.self);
   const bool is_replaceable = !contracts::has_final_payout(services.state(), file.id, file.claim);
   if (is_replaceable && decision.outcome == contracts::Outcome::payable) {
     facts.money = way_of_money(decision, payee, file.settlement, file.claim.payload.version);
@@ -92,8 +94,10 @@ v1::DecisionPreview decision_preview(const Services& services, const CaseFile& f
   const auto [zh, en] =
       explanations(services, file, file.claim.next_decision, decision, input.ruling);
   return {.payout = desk::case_payout(file, input, decision, bill_version, payee),
-          .letter_zh = letter_text(facts, zh, Language::zh),
-          .letter_en = letter_text(facts, en, Language::en),
+          .letter_zh =
+              worded_for_stay(services, file.claim.encounter, letter_text(facts, zh, Language::zh)),
+          .letter_en =
+              worded_for_stay(services, file.claim.encounter, letter_text(facts, en, Language::en)),
           .persons_needed = persons_needed(file, decision)};
 }
 
