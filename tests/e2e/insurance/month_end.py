@@ -26,7 +26,7 @@ is_late = os.path.exists(os.path.join(sys.argv[1], order["payee"]))
 print(json.dumps({"outcome": "pending"} if is_late else {"outcome": "paid", "reference": "B-" + order["decision"][:8]}))
 """
 SUMS = ("paid_in_month_fen", "paid_fen", "payable_fen", "pending_fen", "overpaid_fen")
-DECISIONS_BY_COMMITMENT, CLOSED_MONTHS = 12, {bytes([255, table - 256]) for table in (278, 279, 280)}
+DECISIONS_BY_COMMITMENT, JOURNAL, CLOSED_MONTHS = 12, 99, {bytes([255, table - 256]) for table in (278, 279, 280)}
 
 
 class Scene:
@@ -232,35 +232,46 @@ def as_it_was(scene, earlier):
         check(again == report, f"{report['month']} has changed: {again} instead of {report}")
 
 
+def take_rows(rows, keys):
+    size, out = ctypes.c_size_t(), {}
+    for key in keys:
+        value = rows.call("get", rows.database, rows.call("readoptions_create"), key, ctypes.c_size_t(len(key)), ctypes.byref(size), can_fail=True)
+        out[key] = ctypes.string_at(value, size.value)
+        rows.delete(key)
+    return out
+
+
+def put_rows(rows, taken):
+    for key, value in taken.items():
+        rows.put(key, value)
+
+
 def lost_rows(scene, earlier):
-    """Without its decisions the node cannot close April. With them, and without the closed months, it finds the same figures."""
-    keepers, size, lost = ("hospital", "bureau", INSURER), ctypes.c_size_t(), {}  # each would give the decisions to the others
+    """Without its decisions or its journal the node cannot close a month. With them, and without the closed months, it finds the same figures."""
+    keepers = ("hospital", "bureau", INSURER)  # each would give the decisions to the others
     scene.net.kill(*keepers)
     for node in keepers:
         rows = local_rows.Rows(scene.net.data(node) / "local")
-        for key in rows.keys(DECISIONS_BY_COMMITMENT):
-            value = rows.call("get", rows.database, rows.call("readoptions_create"), key, ctypes.c_size_t(len(key)), ctypes.byref(size), can_fail=True)
-            if node == INSURER:
-                lost[key] = ctypes.string_at(value, size.value)
-            rows.delete(key)
+        lost = take_rows(rows, rows.keys(DECISIONS_BY_COMMITMENT))
         rows.call("close", rows.database)
     scene.city.start(*keepers)
     file = scene.net.root / "april.xlsx"
     report = scene.month("2026-04", "--output", file, fine=(1,))
     check(report["products"][0]["incomplete_months"] == ["2026-04"] and "Summary INCOMPLETE" in sheets_of(file), f"INCOMPLETE: {report}")
     as_it_was(scene, earlier)
-    for tables in (set(), CLOSED_MONTHS):
-        with local_rows.of_node(scene.net, INSURER) as rows:
-            for key, value in lost.items():
-                rows.put(key, value)
-            for key in rows.keys(255):
-                if key[:2] in tables:
-                    rows.delete(key)
-        report = scene.month("2026-04")
-        # 9 policies for 120 days, one for 41 and one for 29. The losses have the opening balance of 2,000.00.
-        product = expect(report, [-300000, 2200001, 1000000, 0, 500000], 11500000, 295652)
-        states = {person: one["state"] for person, one in scene.rows(report).items()}
-        check(states == {A: "decided", D: "decided", E: "decided", F: "withdrawn"} and product["countersigned_fen"] == -300000, f"April: {report}")
+    with local_rows.of_node(scene.net, INSURER) as rows:
+        put_rows(rows, lost)
+        take_rows(rows, [key for key in rows.keys(255) if key[:2] in CLOSED_MONTHS])
+        lost = take_rows(rows, rows.keys(JOURNAL))
+    report = scene.month("2026-01", fine=(1,))
+    check(report["products"][0]["incomplete_months"] == ["2026-01"], f"the chain has a payment that the journal lacks: {report}")
+    with local_rows.of_node(scene.net, INSURER) as rows:
+        put_rows(rows, lost)
+    report = scene.month("2026-04")
+    # 9 policies for 120 days, one for 41 and one for 29. The losses have the opening balance of 2,000.00.
+    product = expect(report, [-300000, 2200001, 1000000, 0, 500000], 11500000, 295652)
+    states = {person: one["state"] for person, one in scene.rows(report).items()}
+    check(states == {A: "decided", D: "decided", E: "decided", F: "withdrawn"} and product["countersigned_fen"] == -300000, f"April: {report}")
     as_it_was(scene, earlier)
 
 

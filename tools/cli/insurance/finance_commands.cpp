@@ -77,7 +77,7 @@ void print_product_month(json product, const std::string& currency, const std::s
     print_filled(product, "waiting claims with amount unknown: {amount_unknown:d}\n");
   if (product["incomplete_months"].empty()) return;
   fmt::print(
-      "INCOMPLETE: this node's decisions of {} do not open the chain's sum. If this lasts, "
+      "INCOMPLETE: this node's decisions or payments of {} differ from the chain. If this lasts, "
       "restore local/ from a newer backup\n",
       listed(product["incomplete_months"]));
 }

@@ -5,7 +5,9 @@
 #include "contracts/accounts/accounts.h"
 #include "contracts/products/figures.h"
 #include "node/claims/accounts/account_sums.h"
+#include "node/claims/insurer/payments/stored_orders.h"
 #include "node/insurance/finance/gathering.h"
+#include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/posted_openings.h"
 #include "node/runtime/tasks/staff_task.h"
@@ -32,6 +34,22 @@ TimeMs withdrawal_time(const ledger::Chain& chain, const ClaimId& id, TimeMs fil
     if (entries.size() < kPage) return filed_at;
     next = entries.back().index + 1;
   }
+}
+
+/// Whether the chain says that the decision has moved money by bank before `end`, and the journal
+/// lacks that. After a restore, the node books such entries again with their old times.
+Result<bool> lacks_transfer(const LocalStore& store, const ClaimId& id, const ClaimHistory& claim,
+                            const contracts::DecisionState& decided, const DecisionFile& file,
+                            TimeMs end) {
+  const Payout& one = claim.payouts.back();
+  if (std::ranges::contains(claim.transfers, one.number, &Transfer::decision)) return false;
+  if (file.settlement && !file.settlement->reference.empty()) return true;  // a repayment
+  const bool replaces = decided.settled && decided.settled->replaces != 0;
+  if (replaces && claim.payouts.size() < 2) return false;
+  const std::int64_t before = replaces ? claim.payouts[claim.payouts.size() - 2].payout : 0;
+  if (one.payout <= before || decided.paid_at == TimeMs{} || decided.paid_at >= end) return false;
+  TRY(const auto order, current_order(store, decision_id(id, one.number)));
+  return !order || order->state != PaymentState::cancelled;
 }
 
 }  // namespace
@@ -83,7 +101,12 @@ Result<void> ClaimReader::add_payout(const ClaimId& id, const contracts::ClaimSt
     one.overpaid = static_cast<std::int64_t>(grant ? own->overpayment : own->kept.amount);
     if (grant) one.discharged_day = grant->order.discharged_day;
   }
-  if (!decided->settled || decided->settled->payee == contracts::PayeeKind::person) return ok();
+  if (!decided->settled || decided->settled->payee == contracts::PayeeKind::person) {
+    TRY(const bool is_unbooked,
+        lacks_transfer(services_.store, id, out, *decided, kept->file, end_of(services_, month_)));
+    out.lacks_payout = out.lacks_payout || is_unbooked;
+    return ok();
+  }
   const auto month = static_cast<std::uint16_t>(month_at(services_, one.at).value);
   const auto [account, is_new] = settled_.try_emplace({services_.self, claim.reporter, month});
   if (is_new) {
@@ -97,14 +120,14 @@ Result<void> ClaimReader::add_payout(const ClaimId& id, const contracts::ClaimSt
 Result<ClaimHistory> ClaimReader::history(const ClaimId& id, const contracts::ClaimState& claim,
                                           Cell cell) {
   ClaimHistory out{.cell = cell, .corrections = correction_times(services_, claim)};
+  TRY(const std::vector<JournalEntry> entries, journal_of(services_.store, as_subject(id)));
+  for (const JournalEntry& one : entries)
+    out.transfers.push_back({one.at, one.decision, paid_out(one)});
   for (std::uint16_t number = 1; number < claim.next_decision; ++number)
     TRY(add_payout(id, claim, number, out));
   if (out.payouts.size() + 1 < claim.next_decision) {
     TRY(out.waits, waiting_amounts(services_, id, claim));
   }
-  TRY(const std::vector<JournalEntry> entries, journal_of(services_.store, as_subject(id)));
-  for (const JournalEntry& one : entries)
-    out.transfers.push_back({one.at, one.decision, paid_out(one)});
   if (contracts::is_over(claim.phase))
     out.withdrawn_at = withdrawal_time(services_.chain, id, claim.filed_at);
   return out;

@@ -27,12 +27,11 @@ struct RegisteredClaim {
 };
 
 using FiledClaim = std::pair<TimeMs, ClaimId>;
-inline constexpr Table<CivilMonth, MonthSums> kClosedMonths{278, "closed_months",
-                                                            TableClass::index};
+inline constexpr Table<CivilMonth, MonthSums> kClosedMonths{278, "closed_months", TableClass::work};
 inline constexpr Table<std::pair<CivilMonth, FiledClaim>, RegisteredClaim> kRegisters{
-    279, "registers", TableClass::index};
+    279, "registers", TableClass::work};
 inline constexpr Table<std::pair<ClaimId, CivilMonth>, Mark> kRegistersOfClaims{
-    280, "registers_of_claims", TableClass::index};
+    280, "registers_of_claims", TableClass::work};
 
 /// The sums of all months up to `last`. Requires: the node has handled a block of a later month.
 /// Returns: the errors of `step` and of gathering.h.

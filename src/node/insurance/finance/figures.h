@@ -76,7 +76,7 @@ struct ClaimHistory {
   std::vector<WaitingAmount> waits{};
   std::vector<Transfer> transfers{};
   std::optional<TimeMs> withdrawn_at{};
-  bool lacks_payout = false;  ///< the node cannot open one
+  bool lacks_payout = false;  ///< the node cannot open one, or lacks its transfer
 };
 
 struct Position {

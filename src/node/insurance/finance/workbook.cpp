@@ -82,8 +82,8 @@ class MonthSheets {
       if (one.incomplete_months.empty()) continue;
       book_.add({name_of(one), "INCOMPLETE",
                  fmt::format("{}{}",
-                             say("以下月份的核定与链上承诺不符，数据不完整：",
-                                 "The decisions of these months do not open the chain's sum: "),
+                             say("以下月份的核定或付款记录与链上不符，数据不完整：",
+                                 "Decisions or payments differ from the chain in: "),
                              fmt::join(one.incomplete_months, ", "))});
     }
   }

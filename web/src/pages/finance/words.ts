@@ -8,8 +8,8 @@ export const words = defineWords({
   download: ['下载工作簿', 'Download the workbook'],
   none: ['截至该月末，尚无保单或理赔。', "There was no policy or claim by this month's end."],
   incomplete: (months: string) => [
-    `数据不完整：本节点 ${months} 的核定记录与链上合计不符。若持续如此，请运维人员从较新的备份恢复。`,
-    `INCOMPLETE: this node's decisions of ${months} do not open the chain's sum. If this lasts, have the operator restore a newer backup.`,
+    `数据不完整：本节点 ${months} 的核定或付款记录与链上不符。若持续如此，请运维人员从较新的备份恢复。`,
+    `INCOMPLETE: this node's decisions or payments of ${months} differ from the chain. If this lasts, have the operator restore a newer backup.`,
   ],
   unknown: (n: number) => [
     `另有 ${count(n)} 件未决案件金额未知，未计入未决赔款。`,
