@@ -14,6 +14,7 @@ from support.settlement_network import person_number
 
 CLERK = "hospital-a-registrar"
 COUNTED, DAILY, STAYS_ONLY, BOTH, NO_CONSENT, OF_CALLS, OF_COUNTER, WAITING, STRANGER = (person_number(one) for one in range(10, 19))
+REFUNDED, PARTLY_REFUNDED = (person_number(one) for one in range(19, 21))
 SERIALS = itertools.count(1)
 INBOX_MESSAGES, INBOX_FILES = 75, 76
 
@@ -133,6 +134,10 @@ def stored_messages(net):
     return out
 
 
+def give_consent(net, person):
+    net.cli(CLERK, "consent", "give", "--person", person, "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--form", f"F-{next(SERIALS)}", "--attest")
+
+
 def visits_without_cover(net):
     before = stored_messages(net)
     reported = len(net.cli(CLERK, "stay", "list")["stays"])
@@ -149,7 +154,7 @@ def visits_without_cover(net):
     notes = net.cli(CLERK, "counter", "preview", "--draft", draft)["notes"]
     check([one["code"] for one in notes] == ["not_covered"], f"the preview asks for the consent: {notes}")
     check_not_covered(net, "settle", "--draft", draft)
-    net.cli(CLERK, "consent", "give", "--person", NO_CONSENT, "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "F-1", "--attest")
+    give_consent(net, NO_CONSENT)
     expect(net, net.cli(CLERK, "counter", "settle", "--draft", draft)["number"], pays_fen=16_000)
 
 
@@ -187,6 +192,44 @@ def national_calls(net):
     expect(net, split["number"], pays_fen=11_200, paid_fen=12_800, due_now_fen=0)
 
 
+def cancellations_outlast_missing_consent(net):
+    whole = calls_of(REFUNDED, 7)
+    whole[6]["input"]["data"]["setl_id"] = whole[3]["output"]["setlinfo"]["setl_id"]
+    del whole[4:6]
+    for person, old, new in ((REFUNDED, whole[:4], whole), (PARTLY_REFUNDED, calls_of(PARTLY_REFUNDED, 6), calls_of(PARTLY_REFUNDED, 10))):
+        for calls in (old, new, old):
+            check((answer := send(net, calls))["outcome"] == "not_covered", f"without a consent: {answer}")
+        give_consent(net, person)
+        answer = send(net, old, fine=(0, 3))
+        check([one["code"] for one in answer.get("faults", [])] == ["earlier_version"], f"a refunded invoice is not reported: {answer}")
+    expect(net, send(net, new)["encounter"], granted_fen=11_200, total=34_000)
+
+
+def special_visit_keeps_waiting(net):
+    ordinary = visit(STRANGER, "05-01", 30)
+    step = {"kind": "special_outpatient", "from": "2026-05-01", "to": "2026-05-01",
+            "invoices": [{"number": 2, "public": "0", "items": [{"name": "TEST", "code": "TEST", "class": "A", "amount": "950"}]}]}
+    encounter, = bundles.resources(ordinary, "Encounter")
+    special = settlement_network.bill(encounter["identifier"][0]["value"], STRANGER, step)
+    bundles.resources(special, "Encounter")[0]["period"] = encounter["period"]
+    draft = net.cli(CLERK, "counter", "send", file_of(net, special))["id"]
+    answer = send(net, ordinary, fine=(0, 3))
+    check([one["code"] for one in answer.get("faults", [])] == ["order_unknown"], f"a clerk chooses between the two bills: {answer}")
+    split = net.cli(CLERK, "counter", "settle", "--draft", draft, network.ACCEPT)
+    check(split["total"] == 95_000 and not split.get("visit"), f"the special visit is still there: {split}")
+
+
+def visitor_counts_once(net):
+    def asked():
+        rows = net.cli("bureau-compliance", "audit", "pseudonyms")["questions"]
+        return sum(one["persons"] for one in rows if one["institution"] == net.institution("hospital-a"))
+
+    before = asked()
+    for day in ("05-02", "05-03"):
+        send(net, visit(person_number(30), day, 300))
+    check(asked() == before + 1, f"two visits of an uninsured person are one question: {before}, then {asked()}")
+
+
 def test(make, options):
     with settlement_network.calendar(options, datetime.date(2026, 1, 5)) as calendar:
         bundles.today = lambda: calendar.today
@@ -194,13 +237,14 @@ def test(make, options):
         net.start()
         group = net.publish(product())
         net.enrol([BOTH, OF_CALLS, OF_COUNTER, WAITING], product=group)
-        net.cli("insurer-a-registrar", "policy", "enrol", "--product", group, "--person", NO_CONSENT, *bundles.cover())
+        for person in (NO_CONSENT, REFUNDED, PARTLY_REFUNDED):
+            net.cli("insurer-a-registrar", "policy", "enrol", "--product", group, "--person", person, *bundles.cover())
         net.enrol([COUNTED], product=net.publish(counted_product()))
         net.enrol([DAILY], product=net.publish(daily_product()))
         net.enrol([STAYS_ONLY, BOTH], "insurer-b", net.publish(bundles.product("counter-city"), "insurer-b"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 7, 1))
         for story in (visits_are_counted, daily_limits_at_the_counter, other_products_pay_nothing, national_calls, product_is_away,
-                      visits_without_cover):
+                      visits_without_cover, cancellations_outlast_missing_consent, special_visit_keeps_waiting, visitor_counts_once):
             story(net)
             print(f"{story.__name__}: ok", flush=True)
 

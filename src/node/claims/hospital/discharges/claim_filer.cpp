@@ -261,6 +261,23 @@ Person person_of_stay(const Services& services, const UnfiledEncounter& stay) {
                                    PersonScope::of_stay(stay.admitted_day, stay.discharged_day));
 }
 
+/// Whether a present insurer may have a policy for the stay under an old key that this node lacks.
+bool lacks_old_key(const Services& services, const UnfiledEncounter& stay) {
+  const auto calendar = services.pseudonyms.calendar();
+  const PersonScope scope = PersonScope::of_stay(stay.admitted_day, stay.discharged_day);
+  if (!services.subjects.are_wanted() || calendar->of_day(scope.first_day)) return false;
+  const ledger::Members members = services.members();
+  const auto own = members.institution(services.self);
+  if (own == nullptr) return false;
+  const auto is_of_present = [&](const PseudonymKey& key) {
+    return !key.insurer.is_zero() && members.institution(key.insurer) != nullptr;
+  };
+  return std::ranges::any_of(missing_keys(services.genesis, *own, services.subjects),
+                             is_of_present) ||
+         (!services.pseudonyms.are_evaluated() &&
+          !joined_key_warnings(services.genesis, members, *own, services.subjects).empty());
+}
+
 }  // namespace
 
 Subjects subjects_of_stay(const Services& services, const UnfiledEncounter& stay) {
@@ -362,7 +379,7 @@ ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay) const {
 
 VisitCover ClaimFiler::cover_of_visit(const UnfiledEncounter& visit) const {
   return visits_.of_visit(
-      visit, insurers_without_key_.empty() && person_of_stay(services_, visit).is_complete);
+      visit, !lacks_old_key(services_, visit) && person_of_stay(services_, visit).is_complete);
 }
 
 ClaimFiler::Fileable ClaimFiler::find_for(const Person& person,

@@ -82,6 +82,29 @@ BillRefusal refusal_of(const Services& services, const Hash& bill,
   return out;
 }
 
+/// Whether a stay without a report has a bill that is no ordinary visit.
+Result<bool> has_bill_of_other_kind(const Services& services, const EncounterId& stay) {
+  if (services.store.has(kOrdinaryVisits, stay)) return false;
+  TRY(const StayInbox inbox, stay_inbox(services, stay));
+  return std::ranges::any_of(inbox.entries, [](const InboxEntry& one) {
+    return one.takes_part() && !one.says.is_cancellation();
+  });
+}
+
+/// A version that cancels an invoice keeps its place in the order, but loses its bill. Otherwise an
+/// older version would be paid once the visit has cover.
+void keep_only_cancellations(StayInbox& inbox) {
+  std::erase_if(inbox.entries, [](const InboxEntry& one) {
+    return one.is_draft() || (one.says.cancelled.empty() && !one.says.is_cancellation());
+  });
+  for (InboxEntry& one : inbox.entries) {
+    one.says.bill = {};
+    one.details.clear();
+  }
+  inbox.refusal.reset();
+  inbox.accepted = {};
+}
+
 }  // namespace
 
 void note_unread(const std::vector<fhir::SkippedStay>& skipped,
@@ -178,11 +201,14 @@ Result<VisitCover> DischargeReporter::visit_cover(const contracts::ClaimPayload&
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
   // The patient's policies are on the chain of another region.
   TRY(const auto task, find_export(services_, stay));
-  return task ? VisitCover::reported : filings_.cover_of_visit(stay_without_records(stay, bill));
+  // Then the order of versions decides, as if that bill were reported.
+  TRY(const bool has_other_kind, has_bill_of_other_kind(services_, stay));
+  if (task || has_other_kind) return VisitCover::reported;
+  return filings_.cover_of_visit(stay_without_records(stay, bill));
 }
 
 /// Returns whether the bill is a visit that is not reported. Its other versions go with it, so that
-/// no outdated one is left.
+/// no outdated one is left, but the node remembers what they cancel.
 Result<bool> DischargeReporter::drop_uncovered(const fhir::Discharge& discharge,
                                                const ReportedStays::Place& place,
                                                const Source& source, Open& out) const {
@@ -196,12 +222,23 @@ Result<bool> DischargeReporter::drop_uncovered(const fhir::Discharge& discharge,
   out.awaits_cover = cover == VisitCover::unknown || source.only_enters || !source.request.network;
   if (out.awaits_cover) return false;
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
-  if (services_.store.has(kStayInboxes, stay)) {
-    Changes changes;
-    put_stay_inbox(services_, stay, {}, changes);
-    services_.store.commit_later(std::move(changes));  // handle() syncs
-    wake();
+  TRY(StayInbox inbox, stay_inbox(services_, stay));
+  const bool had_entries = !inbox.entries.empty();
+  Changes changes;
+  if (!is_draft && (discharge.payload.invoices.empty() || !discharge.void_invoices.empty())) {
+    TRY(EnteredBill entered,
+        enter_bill(services_, place, discharge, source.id, source.inbound->message));
+    inbox = std::move(entered.inbox);
+    stores_.reported.keep_identifiers(discharge, place.tag);
+    index_invoices(services_, discharge, stay, changes);
   }
+  if (!inbox.entries.empty()) {
+    keep_only_cancellations(inbox);
+    put_stay_inbox(services_, stay, std::move(inbox), changes);
+    changes.erase(kOrdinaryVisits, stay);
+    services_.store.commit_later(std::move(changes));  // handle() syncs
+  }
+  if (had_entries) wake();
   out.outcome.outcome = kNotCovered;
   out.outcome.message = not_covered_text(cover);
   return true;
@@ -223,6 +260,13 @@ Result<bool> DischargeReporter::take_turn(const fhir::Discharge& discharge,
   own = {own.number, own.bill, own.total, stay, out.entered->version};
   if (message.stays.size() == 1) put_message(source.id, message, std::nullopt, changes);
   index_invoices(services_, discharge, stay, changes);
+  // Until its report, a stay is an ordinary visit only if all its bills are.
+  if (!place.earlier && !discharge.payload.invoices.empty()) {
+    TRY(const bool has_other_kind, has_bill_of_other_kind(services_, stay));
+    discharge.payload.kind() == contracts::BillKind::outpatient && !has_other_kind
+        ? changes.put(kOrdinaryVisits, stay, Mark())
+        : changes.erase(kOrdinaryVisits, stay);
+  }
   put_stay_inbox(services_, stay, out.entered->inbox, changes);
   services_.store.commit_later(std::move(changes));  // the stored message enters it again
 
