@@ -512,8 +512,7 @@ Result<DischargeFile> read_national_calls(std::string_view text, const FhirOptio
     }
   }
   if (sales > 0) {
-    out.passed_over.push_back("only a pharmacy reports sales; passed over: " +
-                              std::to_string(sales));
+    out.passed_over.push_back("sales that only a pharmacy can report: " + std::to_string(sales));
   }
   if (sales == stays.size()) {
     return fail(

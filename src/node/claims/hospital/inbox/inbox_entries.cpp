@@ -186,6 +186,11 @@ Result<EnteredBill> enter_bill(const Services& services, const ReportedStays::Pl
   InboxEntry entry = new_entry(services, discharge, id, message);
   match_earlier_versions(services, out.stay, discharge, entry.says, inbox);
   out.version = entry.says.version;
+  // A visit without cover has left this version without its bill.
+  std::erase_if(inbox.entries, [&](const InboxEntry& one) {
+    return one.says.version == out.version && one.says.is_cancellation() &&
+           !one.says.invoices.empty() && one.kind == EntryKind::bill;
+  });
   note_name(services, place,
             {discharge.patient_name, message.arrived, message.options.bill_version.has_value()},
             entry, inbox);
