@@ -23,7 +23,7 @@ SAMPLES = {"office-files/list-checkbox-false.xlsx": "-ir", "office-files/list-me
            "office-files/list-main-insured.csv": "-r", "office-files/list-second-sheet.xlsx": "--sheet 2",
            "office-files/list-formulas-without-values.xlsx": "line 3: a formula", "office-files/list-backslashes.xlsx": "-i",
            "office-files/list-web-page.xls": "a web page", "office-files/list-invisible-character.csv": "-r",
-           "office-files/list-travel-permit.csv": "-r", "office-files/list-day-in-utc.csv": "-i",
+           "office-files/list-travel-permit.csv": "-i", "office-files/list-day-in-utc.csv": "-i",
            "office-files/agreed-one-says-no.csv": "-ir", "inputs/persons-newborn-without-number.csv": "-ir",
            "inputs/persons-number-in-a-note.csv": "-i", "inputs/persons-rounded-by-a-spreadsheet.csv": "-rr",
            "inputs/persons-title-and-total.csv": "--ii-", "reported/list-long-names.csv": "-iii"}
