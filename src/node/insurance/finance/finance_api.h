@@ -48,7 +48,7 @@ RECORD(ProductMonth,
     (std::int64_t, amount_unknown, "waiting claims that `pending_fen` lacks"),
     (std::optional<std::int64_t>, countersigned_fen,
      "what the month's decisions add; it opens the chain's commitment. Null if they do not"),
-    (std::vector<std::string>, incomplete_months, "up to this one, that lack a decision or payment"),
+    (std::vector<std::string>, incomplete_months, "that lack a decision or a payment"),
     (std::vector<InsurerPart>, insurers, "the lead insurer first; empty unless it is shared"),
     (std::vector<CoverYear>, years, "ascending"),
     (std::vector<TriangleRow>, triangle, "ascending"));
