@@ -5,6 +5,7 @@ import argparse
 import base64
 import json
 import random
+import re
 import shutil
 import sys
 from datetime import date
@@ -86,6 +87,9 @@ class Desk:
     def tasks(self):
         return [(one["kind"], one["subject"]) for one in self.city.ask(CLERK, "/v1/tasks")["tasks"]]
 
+    def notices(self, node, person, kind):
+        return [one["text"] for one in self.net.cli(f"{node}-registrar", "notice", "list", "--person", person)["notices"] if one["kind"] == kind]
+
     def referred(self, claim):
         self.city.wait("an adjuster has the claim", lambda: any(one["subject"] == claim for one in self.city.ask(f"{FIRST}-adjuster", "/v1/tasks")["tasks"]))
         return json.dumps(self.city.ask(f"{FIRST}-adjuster", f"/v1/claims/{claim}/options", {}))
@@ -93,6 +97,10 @@ class Desk:
 
 def refused(answer, code, words=""):
     check(answer.get("node_code", answer.get("code")) == code and words in answer["message"], answer)
+
+
+def names_no_hospital(text):
+    check(not re.search("就医医院|医院[已更重或结]|that treated you|[Tt]he hospital (has|or|whose)", text), text)
 
 
 def bad_input(desk):
@@ -139,18 +147,15 @@ def paid_by_bank(desk, invoice):
     """The first insurer pays 80 % above 5,000.00 a year, and the second one half of what is left."""
     for number, day, total, public in ((1, "02-09", 7000, 3000), (2, "04-22", 9000, 5000)):
         desk.decided(desk.city.settle(HOSPITAL, stay(CHILD, day, total, public, number))["stay"], HOSPITAL)
-    refusal = desk.accept(invoice, stay(CHILD, "08-14", 6000, 2500, 3), fine=None)
-    check(f"have not announced: {LATE}." in refusal["message"], refusal)
-    desk.city.start(LATE)
-    desk.city.wait("all nodes read format 4", lambda: "announced" not in desk.accept(invoice, stay(CHILD, "04-22", 9000, 5000, 2), fine=None)["message"])
-    desk.net.kill(LATE)
     refused(desk.accept(invoice, stay(CHILD, "04-22", 9000, 5000, 2), fine=None), "invoice_already_reported")
     wrong_sum = stay(CHILD, "08-14", 6000, 2500, 3)
     bundles.resources(wrong_sum, "Claim")[0]["item"][0]["net"]["value"] = 600
     refused(desk.accept(invoice, wrong_sum, fine=None), "bill_has_faults")
     refused(desk.accept(invoice, json.loads(json.dumps(stay(CHILD, "08-14", 6000, 2500, 3)).replace("2026-08", "2025-08")), fine=None), "bad_argument", "covers the days")
 
-    row = desk.accept(invoice, stay(CHILD, "08-14", 6000, 2500, 3))
+    refused(desk.accept(invoice, stay(CHILD, "08-14", 6000, 2500, 3, kind="outpatient"), fine=None), "bad_argument", "pays ordinary visits")
+
+    row = desk.accept(invoice, stay(CHILD, "08-14", 6000, 2500, 3))  # although the node LATE has never connected
     split = desk.decided(row["encounter"])
     check([one["pays_fen"] for one in split["payers"]] == [280_000, 35_000], split)
     for node, claim, amount in zip((FIRST, SECOND), row["claims"], (280_000, 35_000)):
@@ -170,13 +175,15 @@ def paid_once(desk):
     again = desk.waiting(CHILD, SECOND)
     refused(desk.accept(again, stay(CHILD, "08-15", 6100, 2500, 3), fine=None), "invoice_already_reported")
     desk.net.cli(CLERK, "invoice", "return", again[:8], "--reason", "该票据已报销")
-    notices = lambda: desk.net.cli(f"{SECOND}-registrar", "notice", "list", "--person", CHILD)["notices"]  # noqa: E731
-    notice = desk.city.wait("the person gets a notice", lambda: [one["text"] for one in notices() if one["kind"] == "invoice_returned"])
+    notice = desk.city.wait("the person gets a notice", lambda: desk.notices(SECOND, CHILD, "invoice_returned"))
     check(len(notice) == 1 and "已被退回" in notice[0] and "was returned" in notice[0], notice)
     check(desk.row(again, SECOND)["reason"] == "该票据已报销", "the sender has the reason")
     refused(desk.accept(again, stay(CHILD, "08-20", 100, 0, 9), fine=None), "request_conflict", "was returned")
 
     twins = [desk.waiting(TRAVELLER) for _ in range(2)]
+    queue = lambda more: desk.city.ask(CLERK, f"/v1/invoices?waiting=true&limit=1{more}")  # noqa: E731
+    pages = [queue(""), queue(f"&after={twins[0]}")]
+    check([(page["invoices"][0]["invoice"], page["next"]) for page in pages] == [(twins[0], twins[0]), (twins[1], None)], pages)
     calls = [desk.net.begin_post(CLERK, f"/v1/invoices/{one}/accept", {"bill": json.dumps(stay(TRAVELLER, "07-01", 7000 + index, 0, 4)), "checked": "CY-2"})
              for index, one in enumerate(twins)]
     answers = sorted((desk.net.answer_of(call) for call in calls), key=lambda one: one[0])
@@ -211,6 +218,7 @@ def consents(desk):
     row = mine()[0]
     waits = {one["insurer_name"]: one for one in row["waits_for"]}
     check({name: one["what"] for name, one in waits.items()} == {FIRST: "consent", SECOND: "stay_consent"} and not row["claims"], row)
+    names_no_hospital(desk.city.wait("the person is invited", lambda: desk.notices(OFFICE, CAREFUL, "invited"))[0])
     net.cli(OFFICER, "my", "consent", waits[FIRST]["policy"], *own)
     net.cli(OFFICER, "my", "consent", waits[SECOND]["policy"], "--encounter", row["encounter"], *own)
     desk.city.wait("both claims are filed", lambda: len((now := mine()[0])["claims"]) == 2 and not now["waits_for"])
@@ -223,6 +231,8 @@ def consents(desk):
     net.cli(OFFICER, "consent", "give", "--person", CAREFUL, "--grantee", SECOND, "--encounter", row["encounter"], "--form", "SQ-2")
     desk.city.wait("the second claim is filed", lambda: len(desk.row(at_insurer)["claims"]) == 2)
     check([one["pays_fen"] for one in desk.decided(row["encounter"])["payers"]] == [80_000, 10_000], "both pay")
+    for node, kind in ((OFFICE, "filed"), (FIRST, "decided")):
+        names_no_hospital("".join(desk.city.wait(f"a notice '{kind}'", lambda: desk.notices(node, CAREFUL, kind))))
 
 
 def corrections(desk, row):
@@ -242,6 +252,10 @@ def corrections(desk, row):
         desk.city.wait(f"all of {node}'s payout is overpaid", lambda: desk.overpaid(node) == {claim: amount})
         net.cli(f"{node}-compliance", "audit", "payout", claim, "--open")
     desk.reaches(invoice, "reversed", FIRST)
+    for language, words in (("zh", "结算中心已冲销"), ("en", "The clearing centre has reversed")):
+        letter = net.cli(OFFICER, "letter", "deliver", first, "--language", language)["letter"]
+        names_no_hospital(letter)
+        check(words in letter, letter)
     split = desk.decided(row["encounter"])
     check(not split["receipt_missing"] and split["due_now_fen"] == 0 and not desk.tasks(), split)
     check(not net.cli(CLERK, "account", "list")["accounts"], "no money went through the clearing centre")
@@ -251,28 +265,67 @@ def expired(desk, days, reversed_one):
     scans = lambda invoice: desk.city.ask(CLERK, f"/v1/invoices/{invoice}")["scans"]  # noqa: E731
     accepted = next(one["invoice"] for one in desk.city.ask(CLERK, "/v1/invoices")["invoices"] if one["state"] == "accepted")
     check(scans(reversed_one), "the scans stay for 30 days")
+    files = [desk.scan(), desk.scan()]
+    old = [desk.reaches(desk.submit(CHILD, FIRST, one)["invoice"], "waiting")["invoice"] for one in files]
+    for index, invoice in enumerate(old):
+        desk.decided(desk.accept(invoice, stay(CHILD, f"08-2{index}", 100, 0, 10 + index))["encounter"])
+        desk.reaches(invoice, "accepted", FIRST)
     days.go_to(date(2026, 10, 5))
     desk.net.cli(CLERK, "invoice", "show", accepted, "--output", desk.net.root / "scans")  # its block shows that the time has come
-    desk.net.kill(OFFICE)
-    desk.city.start(OFFICE)
+    desk.net.kill(OFFICE, FIRST)
+    desk.city.start(OFFICE, FIRST)
     desk.city.wait("the scans are deleted", lambda: not scans(reversed_one))
     check(scans(accepted), "those of an accepted invoice stay for corrections")
 
+    # The sender has deleted its scans, and still learns of reversals.
+    returns = lambda: len(desk.notices(FIRST, CHILD, "invoice_returned"))  # noqa: E731
+    before = returns()
+    for invoice in old:
+        desk.net.cli(CLERK, "invoice", "return", invoice, "--reason", "票据已冲红", "--bill-version", 1)
+    again = desk.submit(CHILD, FIRST, files[0])
+    check(not again["repeated"] and again["invoice"] != old[0], again)
+    desk.net.kill(FIRST)  # for its daily question
+    desk.city.start(FIRST)
+    desk.city.wait("each reversal gives a notice", lambda: returns() == before + 2)
+
 
 def restored_office(desk):
-    """The backup lacks a submission that was accepted."""
+    """Two submissions were accepted after the backup, which has one as waiting and lacks the other."""
     net, folder = desk.net, desk.net.directory / "nodes" / OFFICE
+    known = desk.waiting(CAREFUL)
     backup = net.cli(CLERK, "backup", "--config", folder / "node.toml", "--to", net.root / "backups")["backup"]
     invoice = desk.waiting(CAREFUL)
     encounter = desk.accept(invoice, stay(CAREFUL, "07-20", 500, 0, 8))["encounter"]
     desk.reaches(invoice, "accepted", FIRST)
-    net.kill(OFFICE)
+    desk.accept(known, stay(CAREFUL, "07-25", 400, 0, 12))
+    net.kill(OFFICE, SECOND)
     lost = folder.rename(net.root / "lost")
     net.run(net.programs.cli, "restore", backup, "--to", folder)
     shutil.copy(lost / "passphrase", folder)
     desk.city.start(OFFICE)
     desk.city.wait("the sender brings it again", lambda: desk.row(invoice, FIRST) and desk.row(invoice).get("state") == "accepted")
     check(desk.row(invoice)["encounter"] == encounter and ("invoice_waits", invoice) not in desk.tasks(), "it is the same stay, and no clerk is asked again")
+    row = desk.reaches(known, "accepted")
+    check(row["bill_version"] == 1 and ("invoice_waits", known) not in desk.tasks(), row)
+    refused(net.cli(CLERK, "counter", "leave", row["encounter"], "--paid", "100.00", fine=None), "bad_argument", "handed in")
+    # A restore forgets what the nodes have announced.
+    correct = lambda: desk.accept(known, stay(CAREFUL, "07-25", 450, 0, 12), "--bill-version", 1, fine=None)  # noqa: E731
+    desk.city.wait("only an insurer of the person is missed", lambda: f"have not announced: {SECOND}." in correct()["message"])
+    desk.city.start(SECOND, LATE)
+    desk.city.wait("the bill is corrected", lambda: correct().get("bill_version") == 2)
+
+
+def visit_and_sale(desk, days):
+    """The product pays 80 % above 100.00 of each bill."""
+    product = json.loads((ROOT / "examples/products/group-outpatient.json").read_text("utf-8"))
+    product["liabilities"][0]["reports"].append("pharmacy_sale")
+    file = desk.file(product)
+    published = desk.city.wait("all nodes read format 4", lambda: desk.net.cli(f"{FIRST}-adjuster", "product", "publish", file, fine=None).get("product"))
+    desk.city.enrol(FIRST, published, [STRANGER], "2026-10-06", "2026-12-31")
+    days.go_to(date(2026, 10, 9))
+    for number, day, kind, total, payout in ((13, "10-07", "outpatient", 400, 12_000), (14, "10-08", "pharmacy_sale", 450, 16_000)):
+        row = desk.accept(desk.waiting(STRANGER), stay(STRANGER, day, total, 150, number, kind=kind))
+        desk.city.wait(f"the bank pays for the {kind}", lambda: desk.by_bank(FIRST, row["claims"][0]) == [payout])
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -298,6 +351,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             corrections(desk, row)
             expired(desk, days, row["invoice"])
             restored_office(desk)
+            visit_and_sale(desk, days)
         finally:
             city.close(options.keep)
 
