@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Shows the whole product on this machine: installs missing libraries, builds the programs, starts two hospitals, two insurers and an
-# observer (regulator and medical-insurance bureau) on loopback, discharges patients, reads records, proves and verifies.
+# Shows the whole product on this machine: installs missing libraries, builds the programs, starts two hospitals, two insurers, the
+# medical-insurance bureau and a clearing centre on loopback, discharges patients, reads records, proves and verifies.
 #
 #   tools/demo.sh                   prints the consoles' addresses and leaves the network running, with a discharge every few seconds
 #   tools/demo.sh --once            stops it at the end; exit code 0 only if everything held
 #   tools/demo.sh --verbose         prints every step
-#   tools/demo.sh --console-port N  the five consoles get the ports from N on; default: 7176 to 7180 if they are free
-#   tools/demo.sh --base-port N     the nodes get the ten ports from N on; default: free ones
+#   tools/demo.sh --console-port N  the six consoles get the ports from N on; default: 7176 to 7181 if they are free
+#   tools/demo.sh --base-port N     the nodes get the twelve ports from N on; default: free ones
 #   tools/demo.sh --consensus raft  the same under Raft instead of PBFT: it bears crashes, not lies
 #   tools/demo.sh --summary FILE    writes what happened as JSON
 #   tools/demo.sh --regions         another story on two networks: insured in Ningbo, treated in Chengdu (7 consoles, 14 ports of nodes)

@@ -24,6 +24,7 @@ import laboratory
 import past
 from city_product import CityProduct
 from heart_patient import RULES, HeartPatient
+from paper_invoice import OFFICE_NAME, PaperInvoice
 from payments import Payments
 from settlement import Settlement
 from traffic import Traffic
@@ -33,10 +34,14 @@ from visit import OrdinaryVisit
 HOSPITAL = "registrar (counter), doctor (emergency), compliance (accesses, flags)"
 INSURER = "adjuster (claims), registrar (products, policies), compliance (flags)"
 NODES = {"hospital-a": HOSPITAL, "hospital-b": HOSPITAL, "insurer-a": INSURER, "insurer-b": INSURER,
-         "bureau": "auditor (audit search, public figures), officer (consents)"}
+         "bureau": "auditor (audit search, public figures), officer (consents)", "office": "registrar (invoices that are handed in)"}
+INSTITUTIONS = tuple(f"--institution={one}" for one in (
+    "hospital-a:甬江第一医院:hospital:vote", "hospital-b:明州中心医院:hospital:vote", "insurer-a:东海人寿保险:insurer:vote",
+    "insurer-b:四明健康保险:insurer:vote", "bureau:医疗保障局（观察节点）:medical_insurance+regulator:observe",
+    f"office:{OFFICE_NAME}:hospital+pharmacy:observe"))
 # 6,588.60 less 3,800.00 and 200.00 of public payers remains of the invoice; the product pays all of it.
 NO_CONSENT_FEN = 258860
-CONSOLE_PORTS = range(7176, 7181)  # in the order of NODES, so the bureau has 7180
+CONSOLE_PORTS = range(7176, 7182)  # in the order of NODES, so the bureau has 7180
 DISCHARGE_EVERY_S = 3
 NOTICE_ADAPTER = pathlib.Path(__file__).resolve().parents[2] / "examples/ports/notify_files.py"
 OUTCOMES = {"filed": "a claim is filed", "unfiled": "no claim is filed", "invited": "the patient is asked for a consent"}
@@ -60,8 +65,8 @@ def is_free(port: int) -> bool:
 
 
 class Network:
-    def __init__(self, directory, binaries, consensus="pbft", nodes=tuple(NODES), options=()):
-        """`options` of `network init` must name the institutions, if `nodes` are not its usual ones."""
+    def __init__(self, directory, binaries, consensus="pbft", nodes=tuple(NODES), options=INSTITUTIONS):
+        """`options` of `network init` name the institutions of `nodes`."""
         self.nodes = nodes
         self.options = options
         self.consensus = consensus
@@ -95,6 +100,8 @@ class Network:
             adapter = [sys.executable, "-S", str(NOTICE_ADAPTER), str(self.directory / "notices" / node)]
             with open(self.directory / "nodes" / node / "node.toml", "a", encoding="utf-8") as settings:
                 settings.write(f"notice_program = {json.dumps(adapter, ensure_ascii=False)}\n")
+                if "office" in self.nodes:
+                    settings.write("region_office = true\n" if node == "office" else f'invoice_office = "{OFFICE_NAME}"\n')
         (self.directory / laboratory.FOLDER).mkdir()
         with open(self.directory / "nodes/bureau/node.toml", "a", encoding="utf-8") as bureau:
             bureau.write(f"lab_folder = {json.dumps(str(self.directory / laboratory.FOLDER), ensure_ascii=False)}\n")
@@ -366,7 +373,7 @@ class Story:
             self.tell(f"{count} × {institution}, {reader}")
 
     def prove(self, record):
-        self.chapter("调阅审计 An adjuster opens the bill of scene 3 again; the bureau asks who has read that bill")
+        self.chapter("调阅审计 An adjuster opens the bill of scene 4 again; the bureau asks who has read that bill")
         before = self.network.ask("bureau-auditor", "audit", "reads", "--record", record)["count"]
         opened = self.read("adjuster", "insurer-a-adjuster", record, "HPAYMT", "read", False)
         path = self.network.directory / "evidence.json"
@@ -420,7 +427,8 @@ class Story:
         self.payments.publish_map()
         for insurer in ("insurer-a", "insurer-b"):
             self.network.ask(f"{insurer}-compliance", "risk", "publish", str(RULES))
-        Settlement(self, expect).play()
+        counter = Settlement(self, expect)
+        counter.play()
         CityProduct(self, expect).play()
         OrdinaryVisit(self, expect).play()
         self.product = self.payments.publish("full-indemnity")
@@ -436,6 +444,7 @@ class Story:
         self.payments.ambiguous(self.product)
         self.payments.refused(self.product)
         self.payments.notices()
+        PaperInvoice(self, expect).play_with(counter.products)
         self.own_system()
         patient = HeartPatient(self, expect)
         patient.stopped_bill()
@@ -504,7 +513,7 @@ def main():
         earlier_months = past.Past(story)
         consoles = network.init(arguments.console_port, arguments.base_port, has_usual_ports=not arguments.once)
         kind = {"pbft": "PBFT", "raft": "Raft"}[arguments.consensus]
-        print(f"Starting 2 hospitals and 2 insurers (four {kind} validators) and the bureau, with made-up data of three months ...", flush=True)
+        print(f"Starting 2 hospitals and 2 insurers (four {kind} validators), the bureau and a clearing centre, with made-up data of three months ...", flush=True)
         network.start()
         earlier_months.play()
         if network.has_pages():

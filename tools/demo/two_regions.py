@@ -13,12 +13,11 @@ import time
 from typing import Callable
 
 import bundles
-import paper_invoice
+from paper_invoice import OFFICE_NAME
 from scenario import CONSOLE_PORTS, Failed, Network, Story, expect, first_port, is_free, stop_recorded
 from settlement import CLERK, Json, Settlement, yuan
 
 CHENGDU = {"hospital-a": "锦江第一医院:hospital", "insurer-a": "蜀都人寿保险:insurer", "bureau": "成都医疗保障局:medical_insurance+regulator"}
-OFFICE_NAME = "宁波异地结算中心"
 NINGBO = {"office": f"{OFFICE_NAME}:hospital+pharmacy", "insurer-a": "东海人寿保险:insurer", "insurer-b": "四明健康保险:insurer",
           "bureau": "宁波医疗保障局:medical_insurance+regulator"}
 HOME = "330200"
@@ -64,9 +63,6 @@ class TwoRegions:
         for network, before in ((self.chengdu, 0), (self.ningbo, len(CHENGDU))):
             consoles = network.init(console_port and console_port + before, base_port and base_port + 2 * before, has_usual_ports=False)
             self.consoles |= {f"{network.directory.name}/{node}": address for node, address in consoles.items()}
-            for node in consoles if "office" in consoles else ():
-                with open(network.directory / "nodes" / node / "node.toml", "a", encoding="utf-8") as config:
-                    config.write("region_office = true\n" if node == "office" else f'invoice_office = "{OFFICE_NAME}"\n')
             network.start()
         for network in (self.chengdu, self.ningbo):
             for node in network.nodes:
@@ -79,7 +75,7 @@ class TwoRegions:
     def insure(self) -> None:
         for name, insurer in POLICIES:
             product = self.ningbo.ask(f"{insurer}-registrar", "product", "publish", self.desk.write(name, bundles.product(name)))["product"]
-            bundles.enrol(self.ningbo.ask, self.ningbo.directory, insurer, self.ningbo.institution(insurer), product, [self.desk.person, NEXT_PATIENT, paper_invoice.PERSON])
+            bundles.enrol(self.ningbo.ask, self.ningbo.directory, insurer, self.ningbo.institution(insurer), product, [self.desk.person, NEXT_PATIENT])
 
     def publish_directory(self) -> None:
         office = self.ningbo.ask("office-registrar", "region", "list")["own_entry"]
@@ -144,7 +140,6 @@ class TwoRegions:
         self.admit()
         self.correct(self.discharge())
         self.accounts()
-        paper_invoice.play(self.story, self.ningbo, wait_until)
 
     def invite(self) -> None:
         bill = self.folder / "next-patient.json"

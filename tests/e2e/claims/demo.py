@@ -26,6 +26,7 @@ def check_output(output: str, is_verbose: bool) -> None:
     network.check("\n1. 一站式结算" in output and "\n2. 惠民保" in output, f"the counter and the city product come first: {output}")
     network.check("200.00 of 320.00" in output and "diagnosis I21.900" in output, f"the stop and the emergency: {output}")
     network.check(". 健康管家" in output and ". 大数据实验室" in output, f"the patient's own view and the laboratory: {output}")
+    network.check(". 零星报销" in output and "28,800.00 from two insurers" in output, f"the invoice that is handed in: {output}")
     codes = re.findall(r"\b(?:[a-z]+_[a-z_]+|unfiled)\b", output.partition("Everything held")[0])
     network.check(not codes, f"raw codes: {codes}")
     network.check(output.count("claim filed, by") == (len(PAYABLE_FEN) if is_verbose else 1), f"the steps of claims: {output}")
@@ -88,7 +89,7 @@ def check_running(options, place, output, console_port):
     address = re.search(r"http://127.0.0.1:\d+/", output.partition("\n1. ")[0])
     network.check(address, "the address is printed before the first scene")
     consoles = re.findall(r"(http://127.0.0.1:(\d+)/) +(.*)", output.partition("Everything held")[2])
-    network.check([int(port) - console_port for _, port, _ in consoles] == [0, 1, 2, 3, 4], f"all consoles, on the chosen ports: {consoles}")
+    network.check([int(port) - console_port for _, port, _ in consoles] == list(range(6)), f"all consoles, on the chosen ports: {consoles}")
     for url, _, roles in consoles:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{url}console/config.json") as answer:
             logins = [one["name"] for one in json.load(answer)["demo"]["logins"]]
@@ -107,15 +108,15 @@ def test(make, options):
         once = ["--once", "--verbose"] if options.consensus == "raft" else []  # so each ending is tested once
         port = ports.free_range()
         done = subprocess.run([*scenario, "--bin", str(binaries), *once, "--summary", str(summary_file),
-                               "--consensus", options.consensus, "--base-port", str(port), "--console-port", str(port + 10)],
+                               "--consensus", options.consensus, "--base-port", str(port), "--console-port", str(port + 12)],
                               capture_output=True, text=True, timeout=300)
         network.check(done.returncode == 0, f"the demonstration failed: {done.stdout[-2000:]}{done.stderr[-2000:]}")
         if not once:
             try:
-                check_running(options, place, done.stdout, port + 10)
+                check_running(options, place, done.stdout, port + 12)
             finally:
                 stopped = subprocess.check_output([*scenario, "--stop"], text=True)
-            network.check(stopped == "stopped 6 processes\n", f"five nodes and the discharges: {stopped}")
+            network.check(stopped == "stopped 7 processes\n", f"six nodes and the discharges: {stopped}")
         summary = json.loads(summary_file.read_text(encoding="utf-8"))
         check_summary(summary)
         check_output(done.stdout, is_verbose=bool(once))
