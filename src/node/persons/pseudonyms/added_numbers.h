@@ -34,6 +34,10 @@ struct NumberedPolicy {
 /// The numbers are one person's as soon as the added policy is on the chain.
 void put_repetition(const Services& services, const NumberedPolicy& old,
                     const NumberedPolicy& added, Changes& changes);
+/// How an auditor, who knows this normalized number from a bill, asks for the person's others.
+Commitment question_about_number(std::string_view number);
+/// A number of the person. Returns: Errc::not_found, also for a person with only one.
+Result<std::string> number_of_question(const Services& services, const Commitment& question);
 /// This number first, then the others that this insurer has joined to it. All are normalized.
 Result<std::vector<std::string>> numbers_of_person(const Services& services,
                                                    std::string_view number);

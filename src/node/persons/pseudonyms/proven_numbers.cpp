@@ -26,11 +26,10 @@ Result<ProvenPolicy> policy_of_form(const Services& services, const InstitutionI
   return Error{Errc::not_found, {}};
 }
 
-Result<void> add_proven_subjects(const Services& services, const contracts::PolicyState& policy,
-                                 Subjects& known) {
-  const InstitutionId insurer = policy.insurer();
-  TRY(const auto reply,
-      services.peers.call(kEscrowCall, insurer, {{}, {}, policy.consent.evidence}));
+Result<void> add_proven_subjects(const Services& services, const InstitutionId& insurer,
+                                 const Person& person, Subjects& known) {
+  const Commitment question = question_about_number(vault::normalize_person_id(person.number));
+  TRY(const auto reply, services.peers.call(kEscrowCall, insurer, {{}, {}, question}));
   TRY(const auto plain, crypto::open_sealed(services.keys.vault_encryption(), reply.escrow));
   TRY(const auto shown, decode<KeptForms>(plain.view()));
   std::vector<Subjects> joined;
@@ -53,10 +52,9 @@ Result<void> add_proven_subjects(const Services& services, const contracts::Poli
 
 }  // namespace
 
-Result<KeptForms> forms_of_added_numbers(const Services& services, const Commitment& evidence) {
-  TRY(const KeptForm own, services.forms.find(evidence));
-  const Policies all =
-      policies_under(services.state(), subjects_of_insured(services, own.form.person));
+Result<KeptForms> forms_of_added_numbers(const Services& services, const Commitment& question) {
+  TRY(const std::string number, number_of_question(services, question));
+  const Policies all = policies_under(services.state(), subjects_of_insured(services, number));
   KeptForms out;
   for (const auto& [id, policy] : all) {
     TRY(const PolicyId original, original_policy(services, id));
@@ -75,7 +73,7 @@ Policies policies_of_all_numbers(const Services& services, const Person& person,
   if (policy.insurer() == services.self) {
     subjects.append_range(subjects_of_insured(services, person.number));
   } else {
-    (void)add_proven_subjects(services, policy, subjects);
+    (void)add_proven_subjects(services, policy.insurer(), person, subjects);
   }
   return policies_under(services.state(), subjects);
 }

@@ -8,9 +8,9 @@
 
 namespace baolian::node {
 
-/// At the insurer: the forms of each new and its old policy, in turns, for the person of the policy
-/// with this evidence. Returns: Errc::not_found.
-Result<KeptForms> forms_of_added_numbers(const Services& services, const Commitment& evidence);
+/// At the insurer: the forms of each new and its old policy, in turns. `question`: from
+/// question_about_number(), so nothing on the chain leads to a number. Returns: Errc::not_found.
+Result<KeptForms> forms_of_added_numbers(const Services& services, const Commitment& question);
 
 /// The policies under all numbers of the person who has `policy`. Another node than the insurer's
 /// asks it, and takes what the forms prove; without an answer, only this number counts.
