@@ -28,7 +28,7 @@ inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kSubmissionQueue{282, "sub
                                                                        TableClass::work};
 inline constexpr Table<Hash, Mark> kWaitingSubmissions{274, "waiting_submissions",
                                                        TableClass::work};
-/// At the office, the row is written before the report. An insurer writes it when it reads the bill.
+/// At the office, the row is written before the report. An insurer writes it on reading the bill.
 inline constexpr Table<EncounterId, Mark> kHandedInStays{275, "handed_in_stays",
                                                          TableClass::permanent};
 
