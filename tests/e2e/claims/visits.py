@@ -226,7 +226,7 @@ def visitor_counts_once(net):
 
     before = asked()
     for day in ("05-02", "05-03"):
-        send(net, visit(person_number(30), day, 300))
+        send(net, visit("999999195003120931", day, 300))
     check(asked() == before + 1, f"two visits of an uninsured person are one question: {before}, then {asked()}")
 
 

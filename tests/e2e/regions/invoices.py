@@ -181,7 +181,7 @@ def paid_once(desk):
     refused(desk.accept(again, stay(CHILD, "08-20", 100, 0, 9), fine=None), "request_conflict", "was returned")
 
     twins = [desk.waiting(TRAVELLER) for _ in range(2)]
-    queue = lambda more: desk.city.ask(CLERK, f"/v1/invoices?waiting=true&limit=1{more}")  # noqa: E731
+    queue = lambda more: desk.city.ask(CLERK, f"/v1/invoices?waiting=1&limit=1{more}")  # noqa: E731
     pages = [queue(""), queue(f"&after={twins[0]}")]
     check([(page["invoices"][0]["invoice"], page["next"]) for page in pages] == [(twins[0], twins[0]), (twins[1], None)], pages)
     calls = [desk.net.begin_post(CLERK, f"/v1/invoices/{one}/accept", {"bill": json.dumps(stay(TRAVELLER, "07-01", 7000 + index, 0, 4)), "checked": "CY-2"})
@@ -308,11 +308,9 @@ def restored_office(desk):
     row = desk.reaches(known, "accepted")
     check(row["bill_version"] == 1 and ("invoice_waits", known) not in desk.tasks(), row)
     refused(net.cli(CLERK, "counter", "leave", row["encounter"], "--paid", "100.00", fine=None), "bad_argument", "handed in")
-    # A restore forgets what the nodes have announced.
-    correct = lambda: desk.accept(known, stay(CAREFUL, "07-25", 450, 0, 12), "--bill-version", 1, fine=None)  # noqa: E731
-    desk.city.wait("only an insurer of the person is missed", lambda: f"have not announced: {SECOND}." in correct()["message"])
+    corrected = desk.accept(known, stay(CAREFUL, "07-25", 450, 0, 12), "--bill-version", 1)
+    check(corrected["bill_version"] == 2, f"neither an insurer that is off nor a pharmacy that never connected stops a correction: {corrected}")
     desk.city.start(SECOND, LATE)
-    desk.city.wait("the bill is corrected", lambda: correct().get("bill_version") == 2)
 
 
 def visit_and_sale(desk, days):
