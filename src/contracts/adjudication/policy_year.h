@@ -34,7 +34,7 @@ struct PolicyYear {
   std::vector<FamilyExpense> family{};  ///< in any order
 };
 
-/// What a person's year adds to PolicyYear::family of the relatives. Its opening balances come first.
+/// What a person's year adds to PolicyYear::family of the relatives. Opening balances come first.
 std::vector<FamilyExpense> family_expenses(const Product& product, const PolicyYear& year);
 
 struct YearReplay {

@@ -55,7 +55,7 @@ std::string value_text(const FactValue& one);
 
 /// Reads one of kStatedFacts. Returns: Errc::bad_argument, which lists what is allowed.
 Result<FactValue> read_stated_fact(std::string_view name, std::string_view value);
-/// Returns: Errc::bad_argument, unless each is a value of one of kStatedFacts, and none is repeated.
+/// Returns: Errc::bad_argument, unless each is a value of one of kStatedFacts, and stated once.
 Result<void> check_stated_facts(const FactValues& facts);
 
 std::optional<std::uint8_t> find_fact(const FactValues& facts, BillFact fact);
