@@ -33,13 +33,15 @@ std::uint64_t used_in_period(const Sublimit& one, std::uint16_t number, const Ac
 }
 
 /// The items whose expense the sublimit limits: those of class C, then the others, each from the
-/// last item of the highest invoice.
+/// last item of the highest invoice. `owners`: liability_of() each item.
 std::vector<std::size_t> limited_items(const DecisionInput& input, const AssembledBill& bill,
-                                       const DateFinding& dates, const Sublimit& sublimit) {
+                                       const DateFinding& dates,
+                                       const std::vector<std::size_t>& owners,
+                                       const Sublimit& sublimit) {
   std::vector<std::size_t> out;
   for (std::size_t i = bill.items.size(); i-- > 0;) {
     const BillItem& one = bill.items[i];
-    const std::size_t index = liability_of(input, one);
+    const std::size_t index = owners[i];
     if (dates.excludes(i) || one.is_refused || index == input.product.liabilities.size()) continue;
     const std::uint16_t id = input.product.liabilities[index].id;
     if (sublimit.limits(id) &&
@@ -60,7 +62,7 @@ std::vector<std::size_t> limited_items(const DecisionInput& input, const Assembl
 ///
 /// No cut takes what a return or discount takes too, or the bill would count more than `most`. So
 /// it leaves at least 0 of each invoice's liability, of each class in that, and of each code.
-std::int64_t cut_items(const DecisionInput& input, const AssembledBill& bill,
+std::int64_t cut_items(const AssembledBill& bill, const std::vector<std::size_t>& owners,
                        const std::vector<std::size_t>& items, std::int64_t most,
                        std::vector<std::int64_t>& excess) {
   struct OfClass {
@@ -72,8 +74,9 @@ std::int64_t cut_items(const DecisionInput& input, const AssembledBill& bill,
     std::map<bool, OfClass> classes;
   };
   std::map<std::pair<std::size_t, std::size_t>, OfLiability> liabilities;
-  const auto sums_of = [&](const BillItem& one) {
-    OfLiability& whole = liabilities[{one.item->invoice, liability_of(input, one)}];
+  const auto sums_of = [&](std::size_t i) {
+    const BillItem& one = bill.items[i];
+    OfLiability& whole = liabilities[{one.item->invoice, owners[i]}];
     OfClass& part = whole.classes[one.catalogue_class == CatalogueClass::c];
     return std::array{&whole.left, &part.left, &part.codes[one.codes]};
   };
@@ -81,12 +84,12 @@ std::int64_t cut_items(const DecisionInput& input, const AssembledBill& bill,
   std::int64_t all = 0;
   for (const std::size_t i : items) {
     all += left_of(i);
-    for (std::int64_t* const sum : sums_of(bill.items[i])) *sum += left_of(i);
+    for (std::int64_t* const sum : sums_of(i)) *sum += left_of(i);
   }
   if (all <= most) return 0;
   std::int64_t rest = all - most;
   for (const std::size_t i : items) {
-    const auto sums = sums_of(bill.items[i]);
+    const auto sums = sums_of(i);
     const std::int64_t part = std::min({rest, left_of(i), *sums[0], *sums[1], *sums[2]});
     if (part <= 0) continue;
     for (std::int64_t* const sum : sums) *sum -= part;
@@ -101,13 +104,16 @@ std::int64_t cut_items(const DecisionInput& input, const AssembledBill& bill,
 std::vector<std::int64_t> excess_of_items(const DecisionInput& input, const AssembledBill& bill,
                                           const DateFinding& dates, Findings& findings) {
   std::vector<std::int64_t> out(bill.items.size(), 0);
+  std::vector<std::size_t> owners;
   for (const Sublimit& one : input.product.sublimits) {
     if (!one.applies || one.measure != SublimitMeasure::expense) continue;
+    while (owners.size() < bill.items.size())
+      owners.push_back(liability_of(input, bill.items[owners.size()]));
     const std::uint64_t units = one.per == SublimitPeriod::bed_day ? bed_days(input) : 1;
     const auto most =
         static_cast<std::int64_t>(std::min<WideAmount>(WideAmount{one.most} * units, kExpenseMax));
     const std::int64_t cut =
-        cut_items(input, bill, limited_items(input, bill, dates, one), most, out);
+        cut_items(bill, owners, limited_items(input, bill, dates, owners, one), most, out);
     if (cut == 0) continue;
     findings.step(kExpenseRule, TraceResult::applied,
                   {{"sublimit", number_of(input.product, one)}, {"most", most}, {"cut", cut}});

@@ -101,6 +101,8 @@ Result<Submission> InvoiceSender::take_status(const Submission& asked,
   row.office = asked.office;
   if (status != nullptr) {
     row.status = *status;
+    row.status.id = id;  // or the office could name another person's row
+    row.status.sender = services_.self;
     row.status.sent_at = asked.status.sent_at;
   } else if (row.parts > 0 && !is_sent_back(row.status.state)) {
     row.status.state = SubmissionState::sending;

@@ -9,11 +9,18 @@
 namespace baolian::node {
 namespace {
 
-/// Tries the choices of one question after the other, and keeps the best one of each.
+/// The search runs for each claim that begins to wait, and others wait behind it. So it decides at
+/// most so many items in all; beyond that, the amount stays unknown.
+constexpr std::size_t kTriedItemsMax = 500'000;
+
+/// Tries the choices of one question after the other, and keeps the best one of each. `tries`
+/// counts down, and is 0 if they did not suffice.
 std::optional<std::uint64_t> highest_by_answers(const contracts::DecisionInput& input,
-                                                const contracts::Ruling& entered) {
+                                                const contracts::Ruling& entered,
+                                                std::size_t& tries) {
   const std::vector<desk::Question> questions = desk::questions_about(input);
   const auto grant = [&](const std::vector<desk::Choice>& answers) -> std::optional<std::uint64_t> {
+    if (tries == 0 || --tries == 0) return std::nullopt;
     contracts::DecisionInput ruled = input;
     ruled.ruling = desk::with_answers(input, entered, questions, answers);
     if (ruled.ruling->is_pre_existing)
@@ -46,14 +53,15 @@ std::optional<std::uint64_t> highest_grant(contracts::DecisionInput input) {
   contracts::Ruling accept{contracts::ReviewDecision::accept, "…"};
   input.ruling.reset();
   const std::vector<contracts::FactValues> choices = contracts::fact_choices(input);
-  if (choices.empty()) return highest_by_answers(input, accept);
+  std::size_t tries = kTriedItemsMax / (input.payload.items.size() + 1);
   std::optional<std::uint64_t> out;
+  if (choices.empty()) out = highest_by_answers(input, accept, tries);
   for (const contracts::FactValues& facts : choices) {
     accept.entries.facts = facts;
     input.ruling = accept;
-    out = std::max(out, highest_by_answers(input, accept));
+    if (tries > 0) out = std::max(out, highest_by_answers(input, accept, tries));
   }
-  return out;
+  return tries > 0 ? out : std::nullopt;
 }
 
 void note_waiting_amount(const Services& services, const CaseFile& file,
