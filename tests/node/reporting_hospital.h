@@ -105,7 +105,9 @@ struct Hospital : test::HospitalNode {
       std::make_unique<NotificationOutbox>(services().store, nullptr, never_run, test::person_key);
   UnfiledEncounters stays{services().store, kek(),
                           std::bind_front(subjects_of_stay, std::cref(services()))};
-  ClaimFiler filings{services(), stays, claimants, *notices};
+  std::unique_ptr<PublicContents> contents = PublicContents::open(path("contents")).value();
+  ClaimFiler filings{
+      services(), stays, claimants, *notices, {services(), *contents, [] { return true; }}};
   ReportedStays reported{services(), stays, claimants};
   std::optional<DischargeReporter> running{
       std::in_place, services(), DischargeReporter::Stores{claimants, stays, reported}, filings};
