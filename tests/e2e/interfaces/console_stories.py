@@ -24,8 +24,8 @@ WEB = pathlib.Path(__file__).resolve().parents[3] / "web"
 NETWORKS = [
     ["administration", "counter", "live", "shell_harness", "shell_login", "verify", "with_portal"],
     ["audit", "desk", "generated_client", "products", "shell_headers", "shell_safeguards", "welcome", "invoices"],
-    ["access_logs", "numbers", "pseudonyms", "publishing", "recoding", "visits", "settlement"],
-    ["corrections", "emergency", "flags", "laboratory", "tasks", "erasure"],
+    ["access_logs", "numbers", "pseudonyms", "publishing", "recoding", "settlement"],
+    ["corrections", "emergency", "flags", "laboratory", "tasks", "visits", "erasure"],
 ]
 PLAYED_ELSEWHERE = {"regions_counter"}  # by demo_regions.py
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, lossyStory, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, lossyStory, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
 
 const OFFICER = 'insurer-a-registrar';
 const ADJUSTER = 'insurer-a-adjuster';
@@ -290,6 +290,7 @@ lossyStory('an adjuster answers on a pre-existing disease and a fixed benefit', 
   await page.getByRole('radio', { name: 'It is due' }).check();
   await see(page, 'Cancer benefit: fixed benefit 30,000.00');
   await page.getByLabel('Reason (the person').fill('病历记载两年前已确诊');
+  expectError(page, /404.*decision/); // a repeated request finds the proposal gone
   await press(page, 'Sign: pay CNY 35,000.00');
   await waitFor('the claim is decided', async () => ['decided', 'paid', 'closed'].includes(await state()));
   assert.equal((await net.cli(ADJUSTER, 'claim', 'explain', claim)).decisions.at(-1).payable_fen, 3_500_000);
