@@ -14,7 +14,7 @@ PERSON = "999999198001010018"
 ADJUSTER, REVIEWS = "insurer-a-adjuster", "/v1/manual-reviews"
 MANUAL = pathlib.Path(__file__).resolve().parents[3] / "docs" / "spec" / "api.md"
 QUESTIONS = re.compile(r"^/v1/(audit/(?!orders)|fhir/|my/(?!operations)|proposals/)|"
-                       r"/(check|cover|details|find|lines|options|original|payers|proposal|query|recompute|registration|search|simulate)$")
+                       r"/(check|cover|details|find|lines|options|original|payers|proposal|query|recompute|reconcile|registration|search|simulate)$")
 
 
 def put(net, text):

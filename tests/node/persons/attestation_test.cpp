@@ -266,7 +266,7 @@ TEST_CASE("person numbers: what no person has is refused", "[attestation]") {
 TEST_CASE("person numbers: a system for passports takes no mistyped resident number",
           "[attestation]") {
   std::vector<std::string> systems = kSystems;
-  CHECK_FALSE(read_person_number("DEUC01X00T47", systems).has_value());
+  CHECK_FALSE(read_person_number("C01X00T47", systems).has_value());  // without its country
   systems.push_back("urn:example:passports");
   CHECK(read_person_number("deu C01X00T47", systems)->number == "DEUC01X00T47");
   for (const char* text : {"1101051949123100", "1101051949123100211", "11010519491231O02X"}) {

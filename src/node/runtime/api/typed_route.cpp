@@ -88,6 +88,30 @@ std::string text_in_target(const json& value) {
                            : value.dump();
 }
 
+/// Leaves the empty texts and lists out of inner objects, as the outer one does with its defaults.
+/// A node refuses a member that its release does not know, even an empty one.
+json without_empty_members(const Input& outer, json whole) {
+  for (std::vector<std::pair<const Input*, json*>> open = {{&outer, &whole}}; !open.empty();) {
+    const auto [input, value] = open.back();
+    open.pop_back();
+    if (input->members == nullptr) continue;
+    if (value->is_array()) {
+      for (json& item : *value) open.emplace_back(input, &item);
+    }
+    if (!value->is_object()) continue;
+    for (const Input& one : *input->members) {
+      const auto found = value->find(std::string(one.field.name));
+      if (found == value->end()) continue;
+      if (!one.rule.is_required && (*found == "" || *found == json::array())) {
+        value->erase(found);
+      } else {
+        open.emplace_back(&one, &*found);
+      }
+    }
+  }
+  return whole;
+}
+
 /// Nodes refuse null, also in inner objects.
 void erase_nulls(json& body) {
   for (std::vector<json*> open = {&body}; !open.empty();) {
@@ -188,7 +212,7 @@ Request write_request(const Route& route, const Inputs& inputs, const json& valu
     } else if (!input.rule.is_required && value == defaults.at(name)) {
       continue;
     } else if (place == Place::usual) {
-      out.body[name] = value;
+      out.body[name] = without_empty_members(input, value);
     } else {
       query += fmt::format("{}{}={}", query.empty() ? '?' : '&', name, text_in_target(value));
     }
