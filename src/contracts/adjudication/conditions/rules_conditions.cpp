@@ -40,25 +40,12 @@ const TraceStep* facts_step(const Decision& decision) {
   return found == decision.trace.end() ? nullptr : &*found;
 }
 
-void add_choices(DecisionInput& input, const FactValues& chosen, std::vector<FactValues>& out) {
+std::set<BillFact> missing_with(DecisionInput input, const FactValues& chosen) {
+  if (!input.ruling) input.ruling.emplace();
+  for (const FactValue& one : chosen) set_fact(input.ruling->entries.facts, one);
   const Product product = compared_product(input);
   const DecisionInput compared = with_product(input, product);
-  const std::set<BillFact> missing = missing_facts(compared, assemble(compared));
-  if (missing.empty()) {
-    if (!chosen.empty()) out.push_back(chosen);
-    return;
-  }
-  // A value can make other facts needless, or select a liability that needs further ones.
-  const BillFact fact = *missing.begin();
-  const FactValues entered = input.ruling->entries.facts;
-  for (std::size_t value = 0; value < value_names(fact).size(); ++value) {
-    const FactValue one{fact, static_cast<std::uint8_t>(value)};
-    FactValues more = chosen;
-    set_fact(more, one);
-    set_fact(input.ruling->entries.facts, one);
-    add_choices(input, more, out);
-    input.ruling->entries.facts = entered;
-  }
+  return missing_facts(compared, assemble(compared));
 }
 
 }  // namespace
@@ -184,9 +171,20 @@ Product product_of_decision(const Product& product, const Decision& decision) {
 std::vector<FactValues> fact_choices(const DecisionInput& input) {
   std::vector<FactValues> out;
   if (!input.product.has_terms_by_bill()) return out;
-  DecisionInput ruled = input;
-  if (!ruled.ruling) ruled.ruling.emplace();
-  add_choices(ruled, {}, out);
+  for (std::vector<FactValues> open(1); !open.empty();) {
+    const FactValues chosen = std::move(open.back());
+    open.pop_back();
+    const std::set<BillFact> missing = missing_with(input, chosen);
+    if (missing.empty()) {
+      if (!chosen.empty()) out.push_back(chosen);
+      continue;
+    }
+    // A value can make other facts needless, or select a liability that needs further ones.
+    const BillFact fact = *missing.begin();
+    for (std::size_t value = value_names(fact).size(); value-- > 0;) {
+      set_fact(open.emplace_back(chosen), {fact, static_cast<std::uint8_t>(value)});
+    }
+  }
   return out;
 }
 
