@@ -47,6 +47,9 @@ def missing_options(then, now):
         if command not in now:
             yield f"the command '{command}'"
             continue
+        old, new = ([name for name in one if not name.startswith("-")] for one in (options, now[command]))
+        if len(old) == len(new) == 1:  # no caller types the name of a positional argument
+            options = {new[0] if name == old[0] else name: option for name, option in options.items()}
         for name, option in options.items():
             if name not in now[command] or now[command][name]["value"] != option["value"]:
                 yield f"{name} of '{command}'"

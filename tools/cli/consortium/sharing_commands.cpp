@@ -193,7 +193,7 @@ void add_sharing_commands(CLI::App& product_group, Context& context) {
       "  baolian product approve 示范市惠民保 --sign");
   auto* options =
       add_action<ApproveOptions>(*approve, context, approve_shared, print_approved_shared);
-  approve->add_option("file", options->file, "of the product, or a published product's name or id")
+  approve->add_option("product", options->file, "name or id of a published product, or its file")
       ->required();
   approve->add_option("--version-number", options->version, "of that product; default: the newest");
   approve->add_flag("--sign", options->signs, "agree to the terms and the share");
