@@ -1,5 +1,7 @@
 #include "formats/fhir/persons/identity_documents.h"
 
+#include <format>
+
 #include "attestation/person_number.h"
 #include "fhir/bundle_text.h"
 #include "formats/fhir/fhir.h"
@@ -21,8 +23,8 @@ std::string patient_number(const std::vector<std::pair<std::string, std::string>
   std::string text = small_bundle();
   if (!has_resident) text.replace(text.find("urn:oid:2.16"), 3, "old");
   for (const auto& [name, value] : identifiers) {
-    text.insert(text.find(R"({"system")"), R"({"system":")" + std::string(kNamingSystems) + name +
-                                               R"(","value":")" + value + R"("},)");
+    text.insert(text.find(R"({"system")"),
+                std::format(R"({{"system":"{}{}","value":"{}"}},)", kNamingSystems, name, value));
   }
   const auto file = read_discharges(
       text, {.person_id_systems = chain_person_id_systems(added), .currency = "CNY"});

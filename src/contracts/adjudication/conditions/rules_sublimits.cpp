@@ -164,6 +164,7 @@ std::vector<SublimitCut> sublimit_cuts(const Decision& decision) {
     }
   }
   std::vector<SublimitCut> out;
+  out.reserve(cuts.size());
   for (const auto& [number, amount] : cuts) out.push_back({number, amount});
   return out;
 }

@@ -14,7 +14,8 @@
 namespace baolian::node::finance {
 namespace {
 
-enum Column : std::uint8_t { reference, debit, credit, amount, direction, day, kColumns };
+enum Column : std::uint8_t { reference, debit, credit, amount, direction, day };
+constexpr std::size_t kColumns = day + 1;
 
 struct ColumnTitles {
   std::string_view meaning;

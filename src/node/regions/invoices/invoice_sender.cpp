@@ -153,7 +153,7 @@ Result<bool> InvoiceSender::refresh(std::vector<Submission>& rows, const std::st
 }
 
 /// Goes on with the first part that the office lacks. Returns: Errc::timed_out.
-Result<Submission> InvoiceSender::send(Submission row) {
+Result<Submission> InvoiceSender::send(const Submission& row) {
   for (std::uint32_t index = 0;;) {
     TRY(const auto part,
         services_.store.get(kSubmissionParts, {row.status.id, SubmissionPart{index}}));

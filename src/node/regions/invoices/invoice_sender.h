@@ -33,7 +33,7 @@ class InvoiceSender {
 
  private:
   Result<Next> reconcile(const Hash& id);
-  Result<Submission> send(Submission row);
+  Result<Submission> send(const Submission& row);
   Result<Submission> take_status(const Submission& asked, const SubmissionStatus* status);
 
   const Services& services_;

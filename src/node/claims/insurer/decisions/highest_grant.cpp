@@ -20,7 +20,8 @@ std::optional<std::uint64_t> highest_by_answers(const contracts::DecisionInput& 
                                                 std::size_t& tries) {
   const std::vector<desk::Question> questions = desk::questions_about(input);
   const auto grant = [&](const std::vector<desk::Choice>& answers) -> std::optional<std::uint64_t> {
-    if (tries == 0 || --tries == 0) return std::nullopt;
+    if (tries > 0) --tries;
+    if (tries == 0) return std::nullopt;
     contracts::DecisionInput ruled = input;
     ruled.ruling = desk::with_answers(input, entered, questions, answers);
     if (ruled.ruling->is_pre_existing)
