@@ -37,23 +37,28 @@ constexpr int kStaleAttemptsMax = 8;
 /// Decisions that one hospital may have to sign at a time. Its other claims wait.
 constexpr std::size_t kUnsignedMax = 16;
 
-/// The engine compares days. On the day of the enrolment, the bill could already be known. The
-/// state has the time of the last correction only, so the hospital's log is asked as well.
-bool was_reported_before_enrolment(const ledger::Chain& chain, const CaseFile& file) {
+/// The engine compares days. On the day of the enrolment, the bill could already be known.
+bool was_reported_before_enrolment(const Services& services, const CaseFile& file) {
   constexpr std::uint64_t kDayMs = 24 * 3'600'000ULL;
   const contracts::ClaimState& claim = file.claim;
   bool is_before = file.encounter.reported_at < file.enrolled_at;
   if (is_before || file.payload.admitted_day != file.policy.enrolled_day) return is_before;
+  // Before protocol version 3, a correction replaces the report, and only the log has the first.
+  const TimeMs day_before{file.enrolled_at.value - kDayMs};
+  const auto rules =
+      ledger::read_as<contracts::ChainRules>(services.state(), contracts::keys::rules());
+  if (rules && contracts::Rules{rules->contracts_version}.has_settlement &&
+      rules->upgraded_at < day_before)
+    return false;
   const auto is_of_stay = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
     const auto report = contracts::content_of<contracts::ClaimsReport>(operation);
     is_before =
         report && contracts::encounter_id(claim.reporter, report->encounter) == claim.encounter;
     return is_before;
   };
-  find_entry(chain,
+  find_entry(services.chain,
              {ledger::LogKind::reports_of_institution, contracts::id_cast<Hash>(claim.reporter)},
-             contracts::ClaimsReport::kKind, is_of_stay, TimeMs{file.enrolled_at.value - kDayMs},
-             file.enrolled_at);
+             contracts::ClaimsReport::kKind, is_of_stay, day_before, file.enrolled_at);
   return is_before;
 }
 
@@ -193,7 +198,7 @@ void keep_from_program(const Services& services, const CaseFile& file,
       leave_to_person(decision, ReasonCode::payout_large);
     return;
   }
-  if (was_reported_before_enrolment(services.chain, file)) {
+  if (was_reported_before_enrolment(services, file)) {
     return leave_to_person(decision, ReasonCode::stay_before_enrolment);
   }
   // The adjuster who asked for a paper reviews it, even if it could be read automatically.
