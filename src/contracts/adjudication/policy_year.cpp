@@ -8,6 +8,8 @@
 namespace baolian::contracts {
 namespace {
 
+constexpr std::size_t kTimeDigits = 20;
+
 using YearBills = std::vector<const YearBill*>;
 
 YearBills other_bills(const PolicyYear& year, const ClaimId& claim) {
@@ -68,7 +70,12 @@ Result<YearReplay> replay_bills(const PolicyYear& year, YearBills bills,
 BillOrder order_of(const ClaimPayload& bill, const EncounterId& stay) {
   if (bill.invoices.empty()) return {bill.discharged_day, {}, {}, stay};
   const Invoice& first = bill.invoices[invoice_order(bill).front()];
-  return {bill.discharged_day, first.code, first.number, stay};
+  if (!bill.context) return {bill.discharged_day, first.code, first.number, stay};
+  // Numbers of different windows show no order. A visit's further invoice moves only its end.
+  const bool is_stay = bill.kind() == BillKind::inpatient_discharge;
+  std::string code = std::to_string((is_stay ? bill.discharged : bill.admitted).value);
+  code.insert(0, kTimeDigits - code.size(), '0').append(first.code);
+  return {bill.discharged_day, std::move(code), first.number, stay};
 }
 
 std::vector<FamilyExpense> family_expenses(const Product& product, const PolicyYear& year) {

@@ -14,6 +14,7 @@
 #include "node/claims/common/case_file.h"
 #include "node/claims/common/deaths.h"
 #include "node/claims/common/judged_days.h"
+#include "node/claims/common/reported_numbers.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
 #include "node/claims/years/held_years.h"
@@ -26,7 +27,6 @@ namespace {
 /// hospital has applied the other conditions, and the insurer knows the class.
 PreviewQuestion3 with_conditions(PreviewQuestion question, const contracts::Product& product,
                                  const contracts::ClaimPayload& bill) {
-  constexpr std::size_t kDigitalInvoiceDigits = 20;
   PreviewQuestion3 out{{}, std::move(question)};
   std::set<contracts::BillFact> named;
   bool has_terms = false;
@@ -47,11 +47,13 @@ PreviewQuestion3 with_conditions(PreviewQuestion question, const contracts::Prod
   named.erase(contracts::BillFact::premium_class);
   out.facts = contracts::known_facts(bill, 0);
   std::erase_if(out.facts, [&](const auto& one) { return !named.contains(one.fact); });
-  // These terms make the order within a day count. A draft has no real invoice number yet.
-  contracts::BillOrder order = contracts::order_of(bill, out.question.corrects);
-  if (has_terms &&
-      (!order.invoice_code.empty() || order.invoice_number.size() == kDigitalInvoiceDigits))
-    out.order = std::move(order);
+  // These terms make the order within a day count.
+  if (!has_terms || bill.invoices.empty()) return out;
+  out.order = contracts::order_of(bill, out.question.corrects);
+  // A draft has no real invoice number yet, and comes last among bills of its time.
+  const contracts::Invoice& first = bill.invoices.front();
+  if (first.code.empty() && !is_digital_invoice(first.code, first.number))
+    out.order->invoice_code += '~';
   return out;
 }
 
