@@ -8,8 +8,12 @@
 namespace baolian::contracts {
 namespace {
 
-Words cause_words(CauseKind cause, bool is_reversed) {
-  switch (cause) {
+/// Engine 5 says that a hospital reports each bill and has a counter, and its letters keep their
+/// bytes. Pharmacies and the clearing centre report bills too.
+bool names_hospital(const Decision& decision) { return decision.engine < 6; }
+
+Words cause_words(const Decision& decision) {
+  switch (decision.cause()) {
     case CauseKind::payer:
       return {"先于本保单赔付的保险作出了新的核定，本案因此重新计算。",
               "An insurer that pays before this one has made a new decision, so this claim was "
@@ -30,6 +34,12 @@ Words cause_words(CauseKind cause, bool is_reversed) {
       break;
   }
   // A new version need not differ: a lowered receipt or a restored backup also causes one.
+  const bool is_reversed = decision.invoice_payouts.empty();
+  if (!names_hospital(decision)) {
+    return is_reversed ? Words{"该账单已冲销。", "The bill was reversed."}
+                       : Words{"该账单已重新报送，本案按最新账单计算。",
+                               "The bill was reported again, and its newest version counts."};
+  }
   return is_reversed
              ? Words{"医院已冲销该账单。", "The hospital has reversed the bill."}
              : Words{"医院重新报送了账单，本案按最新账单计算。",
@@ -63,7 +73,7 @@ class MoneyLines {
   void grant() {
     const auto& replaced = decision_.replacement;
     if (replaced && (replaced->is_corrected || decision_.cause() != CauseKind::bill)) {
-      line(cause_words(decision_.cause(), decision_.invoice_payouts.empty()));
+      line(cause_words(decision_));
       if (decision_.cause() == CauseKind::year && product_.has_family_deductible()) {
         line({"家庭共用的免赔额同样按出院先后扣除。",
               "The family's deductible is also used up in the order of discharge."});
@@ -130,22 +140,33 @@ class MoneyLines {
            {money(excess - decision_.kept() - rise)});
     }
     if (decision_.year_balance() <= 0) return;
-    line({"截至本决定作出时，本保单年度共多付 "
-          "{}。该款项将从医院应退给您的款项或本年度此后的赔款中抵扣。",
-          "At the time of this decision, {} was overpaid in this policy year. It is taken from "
-          "money that the hospital "
-          "holds for you, or set off against your next bills of the year."},
+    line(names_hospital(decision_)
+             ? Words{"截至本决定作出时，本保单年度共多付 "
+                     "{}。该款项将从医院应退给您的款项或本年度此后的赔款中抵扣。",
+                     "At the time of this decision, {} was overpaid in this policy year. It is "
+                     "taken from "
+                     "money that the hospital holds for you, or set off against your next bills of "
+                     "the year."}
+             : Words{"截至本决定作出时，本保单年度共多付 "
+                     "{}。该款项将从应退给您的款项或本年度此后的赔款中抵扣。",
+                     "At the time of this decision, {} was overpaid in this policy year. It is "
+                     "taken from "
+                     "any refund that is due to you, or set off against your next bills of the "
+                     "year."},
          {money(static_cast<std::uint64_t>(decision_.year_balance()))});
     line(
         {"此后如有新的决定（包括本年度其他账单的决定），多付金额以最新的通知为准，各通知的金额不累"
          "加。",
          "The letter about a later decision, also on another bill of the year, replaces this "
          "figure. Do not add them up."});
-    line(
-        {"如需退回，请先向保险公司确认尚欠金额，再转账给保险公司，或到出具多付账单的医院结算窗口交"
-         "款。",
-         "To return it, first ask the insurer how much is still open. Then transfer that to the "
-         "insurer, or pay it at the counter of the hospital whose bill was overpaid."});
+    const bool zh = language_ == Language::zh;
+    const char* const counter =
+        zh ? "，或到出具多付账单的医院结算窗口交款"
+           : ", or pay it at the counter of the hospital whose bill was overpaid";
+    line({"如需退回，请先向保险公司确认尚欠金额，再转账给保险公司{}。",
+          "To return it, first ask the insurer how much is still open. Then transfer that to the "
+          "insurer{}."},
+         {names_hospital(decision_) ? counter : ""});
     line({"以上金额包括尚未到账的转账；未到账的部分无需退回。",
           "These figures include bank transfers that have not reached you. Return only money that "
           "you have received."});

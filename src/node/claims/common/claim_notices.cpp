@@ -168,9 +168,8 @@ void ClaimNotices::post(NoticeKind kind, const Hash& about, std::uint32_t number
                               : counters_of_stay(services_, stay, services_.self, {});
   NoticePlaces places = notice_places(counters);
   places.amount = amount;
-  const std::string text = worded_for_stay(
-      services_, stay,
-      notice_text(kind, institution_name(services_.state(), services_.self), places));
+  const std::string text =
+      notice_text(kind, institution_name(services_.state(), services_.self), places);
   const auto posted = notices_.post_later({{}, notice_id(kind, about, number), kind, person, text});
   if (!posted) spdlog::error("a person gets no notice: {}", posted.error().context);
 }

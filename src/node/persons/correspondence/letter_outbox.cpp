@@ -196,10 +196,8 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   out.person = facts.person;
   if (decision && decision->owes_explanation()) out.due = decision->explain_due;
   out.asks_for_papers = asks_for_papers;
-  out.text_zh = worded_for_stay(services_, claim.encounter,
-                                letter_text(facts, kept.explanation_zh, Language::zh));
-  out.text_en = worded_for_stay(services_, claim.encounter,
-                                letter_text(facts, kept.explanation_en, Language::en));
+  out.text_zh = letter_text(facts, kept.explanation_zh, Language::zh);
+  out.text_en = letter_text(facts, kept.explanation_en, Language::en);
   return out;
 }
 

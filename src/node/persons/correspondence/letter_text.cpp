@@ -209,8 +209,8 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
          {facts.counters.requests.text(language), span_text(facts.review_ms, language)});
   }
   if (facts.money) {
-    line({"复核可以追加赔付。如医院或药店更正账单，保险公司将重新决定并另行通知。",
-          "A review can raise the payout. If the hospital or pharmacy corrects the bill, the claim "
+    line({"复核可以追加赔付。如账单有更正，保险公司将重新决定并另行通知。",
+          "A review can raise the payout. If the bill is corrected, the claim "
           "is decided again and you get a new letter."},
          {});
   }

@@ -20,12 +20,12 @@ struct NoticeWords {
 /// omitted if one of its places is empty.
 constexpr NoticeWords kNoticeWords[] = {
     {NoticeKind::filed,
-     "您好：就医医院已按您的授权为您提交保险理赔申请，您无需另行递交材料，"
+     "您好：您的保险理赔申请已按您的授权提交，您无需另行递交材料，"
      "审核有结果后会再通知您。"
      "[如果您不同意，请携带有效证件到{requests}撤回授权；"
      "保险公司作出决定之前，也可以在那里撤回申请。]\n"},
     {NoticeKind::released,
-     "您好：就医医院已按您的授权，把本次理赔所需的账单提供给您投保的保险公司，"
+     "您好：本次理赔所需的账单已按您的授权提供给您投保的保险公司，"
      "仅用于审核本次申请。"
      "[如果这不符合您的意愿，请携带有效证件到{requests}撤回授权。]\n"},
     {NoticeKind::needs_paper,

@@ -94,10 +94,8 @@ v1::DecisionPreview decision_preview(const Services& services, const CaseFile& f
   const auto [zh, en] =
       explanations(services, file, file.claim.next_decision, decision, input.ruling);
   return {.payout = desk::case_payout(file, input, decision, bill_version, payee),
-          .letter_zh =
-              worded_for_stay(services, file.claim.encounter, letter_text(facts, zh, Language::zh)),
-          .letter_en =
-              worded_for_stay(services, file.claim.encounter, letter_text(facts, en, Language::en)),
+          .letter_zh = letter_text(facts, zh, Language::zh),
+          .letter_en = letter_text(facts, en, Language::en),
           .persons_needed = persons_needed(file, decision)};
 }
 
