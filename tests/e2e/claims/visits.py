@@ -39,11 +39,11 @@ def daily_product():
 
 
 def visit(person, day, tests, pool=0, drugs=0):
-    """All visits of a day take the same hours, as those of a patient who registers with two departments."""
+    """All visits of a day overlap, as those of a patient who registers with two departments. A later one has a lower invoice number."""
     serial = next(SERIALS)
     items = [{"name": code, "code": code, "class": "A", "amount": str(amount)} for code, amount in (("DRUG", drugs), ("TEST", tests)) if amount]
     step = {"kind": "outpatient", "from": f"2026-{day}", "to": f"2026-{day}", "invoices": [{"number": 1, "public": str(pool), "items": items}]}
-    bundle = settlement_network.bill(f"MZ-{serial:04}", person, step)
+    bundle = settlement_network.bill(f"MZ-{9999 - serial}", person, step)
     bundles.resources(bundle, "Encounter")[0]["period"] = {"start": f"2026-{day}T08:{serial:02}:00+08:00", "end": f"2026-{day}T11:00:00+08:00"}
     return bundle
 
@@ -107,17 +107,12 @@ def daily_limits_at_the_counter(net):
     check(send(net, twice, fine=(3,))["outcome"] == "rejected", "an invoice is paid once")
 
 
-def other_products_pay_nothing(net):
-    rules = {"name": {"zh": "抽查", "en": "sample"}, "sample": "1", "rules": []}  # it refers every other claim
-    net.cli("insurer-b-compliance", "risk", "publish", file_of(net, rules))
+def other_products_get_no_claim(net):
     bundle = visit(BOTH, "04-01", 300)
     preview = net.cli(CLERK, "counter", "preview", file_of(net, bundle))
     check(preview["complete"] and preview["patient_pays_fen"] == 14_000, f"the preview: {preview}")
     split = settle(net, bundle)
-    check(split["complete"] and sorted(one["pays_fen"] for one in split["payers"]) == [0, 16_000], f"only the cover for visits pays: {split}")
-    claim = min(split["payers"], key=lambda one: one["pays_fen"])["claim"]
-    decision = net.cli("insurer-b-adjuster", "claim", "explain", claim)
-    check("kind_not_covered" in json.dumps(decision), f"the reason: {decision}")
+    check(split["complete"] and [one["pays_fen"] for one in split["payers"]] == [16_000], f"only the cover for visits gets a claim: {split}")
     net.cli(CLERK, "counter", "reverse", split["number"])
     expect(net, split["number"], reversed=True, visit=True, patient_pays_fen=0)
 
@@ -145,6 +140,8 @@ def visits_without_cover(net):
         answer = send(net, bundle)
         check(answer["outcome"] == "not_covered" and not answer["claims"], f"a visit without cover: {answer}")
         check_not_covered(net, "settle", file_of(net, bundle))
+    asked = [one["about"] for one in net.cli(CLERK, "audit", "staff")["entries"] if one["action"] == "discharge not covered"]
+    check(len(asked) >= 3, f"the staff log shows each answer about a person's cover: {asked}")
     check("no consent" in answer["message"], f"what the clerk can mend: {answer}")
     check_not_covered(net, "send", file_of(net, visit(STRANGER, "04-02", 300)))
     check(len(net.cli(CLERK, "stay", "list")["stays"]) == reported, "nothing was reported")
@@ -243,7 +240,7 @@ def test(make, options):
         net.enrol([DAILY], product=net.publish(daily_product()))
         net.enrol([STAYS_ONLY, BOTH], "insurer-b", net.publish(bundles.product("counter-city"), "insurer-b"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 7, 1))
-        for story in (visits_are_counted, daily_limits_at_the_counter, other_products_pay_nothing, national_calls, product_is_away,
+        for story in (visits_are_counted, daily_limits_at_the_counter, other_products_get_no_claim, national_calls, product_is_away,
                       visits_without_cover, cancellations_outlast_missing_consent, special_visit_keeps_waiting, visitor_counts_once):
             story(net)
             print(f"{story.__name__}: ok", flush=True)

@@ -164,6 +164,7 @@ export const actionWords = defineWords({
   'audit original of report': ['查询上报的原始日志', 'asked for the original of a report'],
   'audit person': ['查询个人的调阅记录', "asked who accessed a person's data"],
   'counter cover': ['查询保障情况', 'asked for cover'],
+  'discharge not covered': ['发送了不在保障范围内的门诊账单', 'sent a visit that has no cover'],
   'counter discard': ['移除待结算账单', 'discarded a waiting bill'],
   'counter drafts': ['查询待结算账单', 'asked for waiting bills'],
   'counter leave': ['办结离院', 'checked a patient out'],

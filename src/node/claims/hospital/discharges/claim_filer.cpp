@@ -238,17 +238,12 @@ void take_served(const Services& services, const RankedConsents& consents, Unfil
   });
 }
 
-/// A policy without cover for visits pays 0. So it is worth no adjuster's access to the bill, and
-/// nobody waits for its consent or premium.
-void leave_out_for_visit(const VisitCovers& visits, const RankedConsents& consents,
-                         UnfiledPolicies& unfiled) {
+/// A policy without cover for visits would pay 0. So its insurer does not get the bill, and nobody
+/// waits for its decision, consent or premium.
+void leave_out_for_visit(const VisitCovers& visits, UnfiledPolicies& unfiled) {
   const Services& services = visits.services;
   std::erase_if(unfiled.policies, [&](const UnfiledPolicy& policy) {
-    const auto best = std::ranges::find_if(
-        consents, [&](const auto& one) { return may_file_under(services, one.second, policy); });
-    const bool is_automatic = best != consents.end() && policy.state.insurer() != services.self &&
-                              best->second.terms.automatic != contracts::AutomaticReading::refused;
-    return !is_automatic && visits.of_policy(policy.state) == false;
+    return visits.of_policy(policy.state) == false;
   });
   std::erase_if(unfiled.pending, [&](const PolicyId& id) {
     const auto policy = contracts::find_policy(services.state(), id);
@@ -401,7 +396,7 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person,
     UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, /*with_filed=*/false);
     if (unfiled.policies.empty() && unfiled.pending.empty()) continue;
     const RankedConsents consents = consents_for(services_, stay, subject, unfiled.withdrawals);
-    if (is_visit) leave_out_for_visit(visits_, consents, unfiled);
+    if (is_visit) leave_out_for_visit(visits_, unfiled);
     out.awaits_premium |= !unfiled.pending.empty();
     if (unfiled.policies.empty()) continue;
     const contracts::Standing standing = contracts::standing_of(services_.state(), audience);
