@@ -48,7 +48,7 @@ Hash items_hash(const contracts::ClaimPayload& bill) {
     const std::uint64_t amount = item.amount.value_or(0);
     sum = std::ranges::binary_search(bill.additions.credits, i) ? sum - amount : sum + amount;
   }
-  std::string text = std::to_string(sum_of(bill).total);
+  std::string text = std::to_string(sum_of(bill).totals.back());
   for (const auto& [item, sum] : sums) {
     if (sum != 0) text += ' ' + item + ' ' + std::to_string(sum);
   }
@@ -128,15 +128,19 @@ BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId&
 
 BillSum sum_of(const contracts::ClaimPayload& bill) {
   BillSum out{.is_handed_in = bill.is_handed_in()};
-  for (const contracts::Invoice& invoice : bill.invoices) out.total += invoice.total.value_or(0);
+  std::uint64_t all = 0;
+  for (const contracts::Invoice& invoice : bill.invoices)
+    all += out.totals.emplace_back(invoice.total.value_or(0));
+  out.totals.push_back(all);
   return out;
 }
 
 bool share_total_and_day(const BillOutline& a, const BillSum& of_a, const BillOutline& b,
-                         const std::optional<BillSum>& of_b) {
+                         const std::optional<BillSum>& of_b, bool numbers_differ) {
   if (common_days(a, b) == 0) return false;
   if (!of_b) return of_a.is_handed_in;
-  return of_a.total == of_b->total && (of_a.is_handed_in || of_b->is_handed_in);
+  return (of_a.is_handed_in || of_b->is_handed_in || numbers_differ) &&
+         std::ranges::find_first_of(of_a.totals, of_b->totals) != of_a.totals.end();
 }
 
 std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b) {

@@ -42,10 +42,11 @@ BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId&
 
 /// What is compared besides, because a clerk types a handed-in bill with other items and times.
 struct BillSum {
-  std::uint64_t total = 0;
+  std::vector<std::uint64_t> totals{};
   bool is_handed_in = false;
 
-  FIELDS(BillSum){FIELD(total, "of all invoices, minor units"),
+  FIELDS(BillSum){FIELD(totals, at_most(contracts::kInvoicesMax + 1),
+                        "of each invoice, then of all; minor units"),
                   FIELD(is_handed_in, "as the bill states")};
 };
 BillSum sum_of(const contracts::ClaimPayload& bill);
@@ -55,7 +56,7 @@ enum class CopySign : std::uint8_t {
   invoice_number,    ///< an invoice of each has the same number
   items_and_time,    ///< the same items at the same time
   items_and_number,  ///< the same items under one stay number of one hospital
-  total_and_day      ///< the same total and a common day, and one is handed in
+  total_and_day      ///< an equal total and a common day, and no hospital compared them
 };
 constexpr auto enum_names(CopySign) {
   return std::array<std::string_view, 6>{
@@ -66,8 +67,9 @@ constexpr auto enum_names(CopySign) {
 /// Requires: they are of one person and of different stays.
 std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b);
 /// The sign total_and_day. A total that an earlier release has not kept may be the same.
+/// `numbers_differ`: the bills name the person by different ID numbers.
 bool share_total_and_day(const BillOutline& a, const BillSum& of_a, const BillOutline& b,
-                         const std::optional<BillSum>& of_b);
+                         const std::optional<BillSum>& of_b, bool numbers_differ);
 
 /// First and last days count.
 std::uint32_t common_days(const BillOutline& a, const BillOutline& b);

@@ -277,6 +277,22 @@ TEST_CASE("two courses in the same days overlap, also at two hospitals") {
   CHECK(signs({}, course).empty());
 }
 
+TEST_CASE("an equal total of one invoice is a sign if no hospital could compare the bills") {
+  const ClaimPayload one = Bill{}.payload();
+  ClaimPayload two = one;
+  two.invoices.emplace_back().total = 2000;
+  const auto has_sign = [&](bool numbers_differ) {
+    return share_total_and_day(outline_of(one, {}, kOffsetMinutes), sum_of(one),
+                               outline_of(two, {}, kOffsetMinutes), sum_of(two), numbers_differ);
+  };
+  CHECK_FALSE(has_sign(false));
+  CHECK(has_sign(true));
+  two.context = {.is_handed_in = true};
+  CHECK(has_sign(false));
+  two.invoices.front().total = 1;
+  CHECK_FALSE(has_sign(true));
+}
+
 TEST_CASE("day tags show an overlap of inpatient stays from two common days on") {
   const auto stay = [](std::uint8_t first, std::uint8_t last) {
     contracts::EncounterState out;

@@ -149,7 +149,8 @@ std::optional<SimilarBill> similar_bill(const Services& services, const OwnBill&
     has_outline = true;
     const claims::BillOutline& outline = one.compared->outline;
     std::vector<claims::CopySign> signs = claims::signs_of_copy(own.outline, outline);
-    if (claims::share_total_and_day(own.outline, own.sum, outline, one.compared->sum))
+    if (claims::share_total_and_day(own.outline, own.sum, outline, one.compared->sum,
+                                    one.claim.claim.subject != own.claim.claim.subject))
       signs.push_back(claims::CopySign::total_and_day);
     if (signs.empty() || (out && out->counts)) continue;
     out = SimilarBill{one.claim.id, std::move(signs), claims::common_days(own.outline, outline),
