@@ -31,7 +31,7 @@ baolian_test(baolian_node_counter_test LABEL unit
   SOURCES claims/counter_test.cpp claims/deaths_test.cpp claims/stay_journal_test.cpp claims/reference_numbers_test.cpp runtime/typed_route_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_tasks_test LABEL unit
-  SOURCES claims/claim_cases_test.cpp runtime/staff_tasks_test.cpp ../ledger/fixture.cpp
+  SOURCES claims/claim_cases_test.cpp regions/submissions_test.cpp runtime/staff_tasks_test.cpp ../ledger/fixture.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_attestation_test LABEL unit
   SOURCES persons/attestation_test.cpp regions/office_test.cpp

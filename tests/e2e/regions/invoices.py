@@ -174,6 +174,9 @@ def paid_by_bank(desk, invoice):
 def paid_once(desk):
     again = desk.waiting(CHILD, SECOND)
     refused(desk.accept(again, stay(CHILD, "08-15", 6100, 2500, 3), fine=None), "invoice_already_reported")
+    divided = stay(CHILD, "08-15", 6100, 2500, 3, code="3306012600")
+    bundles.resources(divided, "Claim")[0]["identifier"][1]["value"] = "00000003"
+    refused(desk.accept(again, divided, fine=None), "invoice_already_reported")
     desk.net.cli(CLERK, "invoice", "return", again[:8], "--reason", "该票据已报销")
     notice = desk.city.wait("the person gets a notice", lambda: desk.notices(SECOND, CHILD, "invoice_returned"))
     check(len(notice) == 1 and "已被退回" in notice[0] and "was returned" in notice[0], notice)
@@ -252,7 +255,7 @@ def corrections(desk, row):
         desk.city.wait(f"all of {node}'s payout is overpaid", lambda: desk.overpaid(node) == {claim: amount})
         net.cli(f"{node}-compliance", "audit", "payout", claim, "--open")
     desk.reaches(invoice, "reversed", FIRST)
-    for language, words in (("zh", "结算中心已冲销"), ("en", "The clearing centre has reversed")):
+    for language, words in (("zh", "该账单已冲销"), ("en", "The bill was reversed")):
         letter = net.cli(OFFICER, "letter", "deliver", first, "--language", language)["letter"]
         names_no_hospital(letter)
         check(words in letter, letter)

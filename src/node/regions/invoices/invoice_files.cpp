@@ -30,14 +30,13 @@ std::string only_organization(std::string_view file) {
 }
 
 /// A check code, a prefix or a number in place of the code would give the invoice another tag.
-bool is_public_invoice(const contracts::Invoice& invoice) {
+bool is_public_invoice(const std::string& code, const std::string& number) {
   const auto has_digits = [](const std::string& text, std::size_t least, std::size_t most) {
     const std::string plain = normalized(text);
     return least <= plain.size() && plain.size() <= most &&
            plain.find_first_not_of("0123456789") == std::string::npos;
   };
-  return is_digital_invoice(invoice.code, invoice.number) ||
-         (has_digits(invoice.code, 8, 12) && has_digits(invoice.number, 8, 10));
+  return is_digital_invoice(code, number) || (has_digits(code, 8, 12) && has_digits(number, 8, 10));
 }
 
 Result<fhir::Discharge> only_typed_bill(const Services& services, std::string_view file) {
@@ -100,7 +99,8 @@ Result<TypedBill> read_typed_bill(const Services& services, const std::string& p
     return api::bad_body("the typed bill names another person than the one who hands it in");
   }
   if (!out.discharge.numbered_by_id.empty() ||
-      !std::ranges::all_of(bill.invoices, is_public_invoice)) {
+      !std::ranges::all_of(
+          bill.invoices, [](const auto& one) { return is_public_invoice(one.code, one.number); })) {
     return api::bad_body(
         "each invoice needs its code of 8 to 12 digits and its number of 8 to 10 digits, or only "
         "the 20 digits of a fully digital invoice");
@@ -112,6 +112,16 @@ Result<TypedBill> read_typed_bill(const Services& services, const std::string& p
   }
   const std::vector<BillFault> faults = find_faults(bill, {});
   if (!faults.empty()) return refuse(ApiCode::bill_has_faults, faults_message(faults));
+  return out;
+}
+
+std::vector<std::pair<std::string, std::string>> divisions_of(const contracts::Invoice& invoice) {
+  const std::string digits = normalized(invoice.code) + normalized(invoice.number);
+  std::vector<std::pair<std::string, std::string>> out;
+  for (std::size_t at = 0; at < digits.size(); ++at) {
+    if (is_public_invoice(digits.substr(0, at), digits.substr(at)))
+      out.emplace_back(digits.substr(0, at), digits.substr(at));
+  }
   return out;
 }
 

@@ -26,6 +26,10 @@ struct TypedBill {
 Result<TypedBill> read_typed_bill(const Services& services, const std::string& person,
                                   std::string_view file);
 
+/// Code and number of each public invoice that has these digits, wherever its code ends.
+/// Requires: an invoice of read_typed_bill().
+std::vector<std::pair<std::string, std::string>> divisions_of(const contracts::Invoice& invoice);
+
 /// The bill as the office reports it. Its source record gets the hospital, the reference of the
 /// check and the scans.
 fhir::Discharge handed_in_discharge(TypedBill typed, const SubmittedFiles& files,

@@ -128,13 +128,16 @@ Error reported_invoice_error() {
 
 /// The chain refuses only the office's own invoices, and so settles a race of two clerks. An
 /// invoice that the stay has already stays correctable.
-/// Requires: a TagScope with the bill.
+/// Requires: a TagScope with the divisions of its invoices.
 Result<void> check_invoices_are_free(const Services& services, const contracts::ClaimPayload& bill,
                                      const EncounterId& own) {
   const ledger::StateReader& state = services.state();
   for (const contracts::Invoice& invoice : bill.invoices) {
     std::set<EncounterId> holders;
-    for (const InvoiceTag& tag : reported_invoices(services, invoice.code, invoice.number)) {
+    std::vector<InvoiceTag> tags;
+    for (const auto& [code, number] : divisions_of(invoice))
+      tags.append_range(reported_invoices(services, code, number));
+    for (const InvoiceTag& tag : tags) {
       for (const auto& one : contracts::invoices_of_tag(state, tag)) {
         const auto stay = contracts::find_encounter(state, one.invoice.encounter);
         if (stay && std::ranges::contains(stay->invoices, tag))
@@ -268,7 +271,8 @@ Result<InvoiceTaken> InvoiceOffice::take_part(const InstitutionId& from,
   if (row.status.sender != from || part.parts > kSubmissionPartsMax || part.index >= part.parts) {
     return fail(Errc::bad_message, "this is no part of a submission of that sender");
   }
-  if (row.status.state == SubmissionState::sending && part.index == row.parts) {
+  TRY(const bool has_room, has_room_for(services_, from));
+  if (has_room && row.status.state == SubmissionState::sending && part.index == row.parts) {
     Changes changes;
     changes.put(kSubmissionParts, {part.id, SubmissionPart{row.parts++}},
                 std::string(as_text(part.bytes)));
@@ -343,6 +347,9 @@ Result<Submission> InvoiceOffice::accept(const ApiCall& call, const v1::AcceptIn
   contracts::ClaimPayload& bill = discharge.payload;
   bill.encounter_number = submission_stay_number(row.status.id);
   TagScope tags(services_);
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    for (const auto& [code, number] : divisions_of(invoice)) tags.add_invoice(code, number);
+  }
   TRY(ask_for_stays(services_, {discharge}, tags));
   row.status.stay = regions::id_of_number(services_, bill.encounter_number);
   row.admitted_day = bill.admitted_day;
@@ -394,7 +401,9 @@ Result<Submission> InvoiceOffice::send_back(const ApiCall& call, const v1::Retur
       reversal_of(typed.discharge.payload, typed.discharge.payload.person.value);
   reversal.has_bill = reversal.is_reversed = true;
   reversal.payload.encounter_number = submission_stay_number(row.status.id);
-  reversal.payload.context = {.is_handed_in = true};
+  reversal.payload.context = {
+      .is_ordinary_visit = typed.discharge.payload.kind() == contracts::BillKind::outpatient,
+      .is_handed_in = true};
   TRY(report_handed_in(call, reversal));
   return std::move(row);
 }
@@ -415,6 +424,7 @@ Result<Next> InvoiceOffice::reconcile(const Hash& id) {
     Changes changes;
     erase_submission(services_, *row, changes);
     changes.erase(kSubmissions, id);
+    changes.erase(kUndecidedParts, {status.sender, id});
     services_.store.commit(std::move(changes));
     return Next::done();
   }

@@ -104,15 +104,17 @@ Result<Submission> InvoiceSender::take_status(const Submission& asked,
     row.status.id = id;  // or the office could name another person's row
     row.status.sender = services_.self;
     row.status.sent_at = asked.status.sent_at;
+    // The own clock says how long this node keeps the files.
+    row.status.decided_at =
+        status->state == asked.status.state ? asked.status.decided_at : services_.clock();
   } else if (row.parts > 0 && !is_sent_back(row.status.state)) {
     row.status.state = SubmissionState::sending;
   }
   if (row == *stored) return row;
   if (is_sent_back(row.status.state)) {
     constexpr NoticeKind kKind = NoticeKind::invoice_returned;
-    const auto number = static_cast<std::uint32_t>(row.status.decided_at.value);
     TRY(notices_.post({{},
-                       notice_id(kKind, id, number),
+                       notice_id(kKind, id, 0),
                        kKind,
                        row.person,
                        notice_text(kKind, institution_name(services_.state(), services_.self))}));
@@ -163,8 +165,11 @@ Result<Submission> InvoiceSender::send(const Submission& row) {
             kSubmissionCall, row.office,
             {{}, {}, row.status.id, row.person, row.parts, index, to_bytes(*part)}));
     if (taken.status.state != SubmissionState::sending) return take_status(row, &taken.status);
-    if (taken.parts <= index)
-      return fail(Errc::bad_message, "the clearing centre has not taken a part");
+    if (taken.parts <= index) {
+      return fail(
+          Errc::limit_exceeded,
+          "the clearing centre takes more invoices of this institution when it has decided some");
+    }
     index = taken.parts;
   }
 }

@@ -28,6 +28,9 @@ inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kSubmissionQueue{282, "sub
                                                                        TableClass::work};
 inline constexpr Table<Hash, Mark> kWaitingSubmissions{274, "waiting_submissions",
                                                        TableClass::work};
+/// At the office, the parts of each submission that no clerk has decided, by sender.
+inline constexpr Table<std::pair<InstitutionId, Hash>, std::uint32_t> kUndecidedParts{
+    283, "undecided_parts", TableClass::work};
 /// At the office, the row is written before the report. An insurer writes it on reading the bill.
 inline constexpr Table<EncounterId, Mark> kHandedInStays{275, "handed_in_stays",
                                                          TableClass::permanent};

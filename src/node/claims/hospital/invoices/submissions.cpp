@@ -55,6 +55,11 @@ void put_submission(const Services& services, const Submission& row, Changes& ch
     changes.erase(kWaitingSubmissions, id);
   }
   if (row.status.state == SubmissionState::erased) return;
+  if (is_undecided(row.status.state) && row.status.sender != services.self) {
+    changes.put(kUndecidedParts, {row.status.sender, id}, row.parts);
+  } else {
+    changes.erase(kUndecidedParts, {row.status.sender, id});
+  }
   changes.put(kSubmissionsByTime, submission_time_key(row.status), Mark());
   changes.put(kSubmissionsOfPersons, {submitter_key(services, row.person), id}, Mark());
 }
@@ -73,6 +78,13 @@ void erase_submission(const Services& services, Submission& row, Changes& change
   row = {.status = {was.id, was.sender, was.sent_at, SubmissionState::erased, services.clock()},
          .office = row.office};
   put_submission(services, row, changes);
+}
+
+Result<bool> has_room_for(const Services& services, const InstitutionId& sender) {
+  TRY(const auto rows, services.store.scan_of(kUndecidedParts, sender));
+  std::uint64_t parts = 0;
+  for (const auto& one : rows) parts += one.value;
+  return parts < kUndecidedPartsMax;
 }
 
 Result<SubmittedFiles> read_files(const Services& services, const Submission& row) {
@@ -136,19 +148,19 @@ bool expire_submission(const Services& services, Submission& row) {
   const bool needs_files =
       services.config.region_office && status.state == SubmissionState::accepted;
   Changes changes;
-  if (status.state == SubmissionState::erased) {
-    if (is_old) services.store.erase(kSubmissions, status.id);
-    return !is_old;
-  }
-  if (status.decided_at + kSubmissionKeptMs < now ||
-      (stay && contracts::is_erased(services.state(), stay->payload.record))) {
+  const bool is_deleted = is_old && status.state == SubmissionState::erased;
+  if (is_deleted) {
+    changes.erase(kSubmissions, status.id);
+    changes.erase(kUndecidedParts, {status.sender, status.id});
+  } else if (status.decided_at + kSubmissionKeptMs < now ||
+             (stay && contracts::is_erased(services.state(), stay->payload.record))) {
     erase_submission(services, row, changes);
   } else if (is_old && !needs_files && row.parts > 0) {
     erase_submitted_files(row, changes);
     put_submission(services, row, changes);
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
-  return true;
+  return !is_deleted;
 }
 
 Result<std::uint64_t> forget_submissions(const Services& services, const std::string& person,

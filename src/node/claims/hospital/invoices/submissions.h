@@ -18,6 +18,7 @@ inline constexpr std::uint32_t kTypedBillBytesMax = 4U << 20U;
 inline constexpr std::uint32_t kSubmissionPartBytes = 512U << 10U;
 inline constexpr std::uint32_t kSubmissionPartsMax =
     (kScanBytesMax + kTypedBillBytesMax) / kSubmissionPartBytes + 1;
+inline constexpr std::uint32_t kUndecidedPartsMax = 16'384;  ///< of one sender: 8 GiB
 inline constexpr std::uint32_t kReturnReasonBytesMax = 1024;
 inline constexpr std::uint32_t kObstaclesMax = 64;
 inline constexpr std::uint64_t kSubmissionDayMs = 86'400'000;
@@ -115,6 +116,10 @@ void put_submission(const Services& services, const Submission& row, Changes& ch
 void keep_submission(const Services& services, const Submission& row);
 /// Leaves a row of the state `erased`.
 void erase_submission(const Services& services, Submission& row, Changes& changes);
+
+/// Whether the office takes another part. A submission that was erased before its decision counts
+/// until its row is deleted, so that a sender cannot add such rows without limit.
+Result<bool> has_room_for(const Services& services, const InstitutionId& sender);
 
 /// Returns: Errc::not_found if they are erased.
 Result<SubmittedFiles> read_files(const Services& services, const Submission& row);
