@@ -72,7 +72,10 @@ Result<std::uint64_t> restore_repetitions(const Services& services, const std::s
       };
       return terms(other.second) == terms(one) && other.second.enrolled_at < one.enrolled_at;
     });
-    if (repeated == earlier.end() || services.store.has(kEnrolledPolicies, id)) continue;
+    // Most persons of a city have equal terms.
+    if (repeated == earlier.end() || services.store.has(kEnrolledPolicies, id) ||
+        !is_signed_by_officer(services, one))
+      continue;
     TRY(const auto kept, services.store.get(kEnrolledPolicies, repeated->first));
     EnrolledPolicy row = kept.value_or(EnrolledPolicy{{}, old});
     changes.put(kEnrolledPolicies, repeated->first, row);

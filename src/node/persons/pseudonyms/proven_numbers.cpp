@@ -12,6 +12,7 @@ namespace {
 
 struct ProvenPolicy {
   PolicyId id;
+  contracts::PolicyState state;
   Subjects subjects;  ///< of its number
 };
 
@@ -20,8 +21,8 @@ Result<ProvenPolicy> policy_of_form(const Services& services, const InstitutionI
   TRY(const Person person, services.pseudonyms.find(kept.form.person, {.audience = insurer}));
   for (const contracts::SubjectId& subject : person.lasting(insurer)) {
     const PolicyId id = contracts::policy_id(subject, commitment_of(kept));
-    if (contracts::find_policy(services.state(), id))
-      return ProvenPolicy{id, person.lasting(insurer)};
+    if (const auto policy = contracts::find_policy(services.state(), id))
+      return ProvenPolicy{id, *policy, person.lasting(insurer)};
   }
   return Error{Errc::not_found, {}};
 }
@@ -36,7 +37,9 @@ Result<void> add_proven_subjects(const Services& services, const InstitutionId& 
   for (std::size_t i = 0; i + 1 < shown.forms.size(); i += 2) {
     TRY(ProvenPolicy added, policy_of_form(services, insurer, shown.forms[i]));
     TRY(const ProvenPolicy old, policy_of_form(services, insurer, shown.forms[i + 1]));
-    if (read_reference(shown.forms[i].form).paper != repetition_reference(old.id)) continue;
+    if (read_reference(shown.forms[i].form).paper != repetition_reference(old.id) ||
+        !is_signed_by_officer(services, added.state))
+      continue;
     joined.emplace_back(std::move(added.subjects)).append_range(old.subjects);
   }
   const auto is_reached = [&](const Subjects& one) {
