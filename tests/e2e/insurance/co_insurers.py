@@ -80,6 +80,9 @@ def play(city: City) -> None:
     refused("sharers_changed", *publish, terms([]), *as_next)
     net.cli(publish[0], "product", "publish", terms(others, waiting_days=1), *as_next)
     check(missing(LEAD) == others and "have approved" in enrolment_refusal(), "each version needs its own approvals")
+    versions(last)
+    refused("several versions", f"{last}-registrar", "approve", product, "--sign")
+    net.cli(f"{last}-registrar", "product", "approve", product, "--version-number", 2, "--sign")
     check(not any(one["sharers_differ"] for one in versions(HOSPITAL)), "the versions are shared alike")
 
 

@@ -67,6 +67,12 @@ Result<json> approve_published(Context& context, const ApproveOptions& options) 
     out["own_share"] = one["share"];
     out["signed"] = options.signs || one.value("approved", true);
     if (!options.signs) return out;
+    // The lead insurer can publish other terms between the reading and the signature.
+    if (!options.version && product["published"]["versions"].size() > 1) {
+      return fail(Errc::bad_argument,
+                  "this product has several versions; name the one that you have read with "
+                  "--version-number");
+    }
     const std::string target = "/v1/products/" + exact_text_at(out, "product") + "/approve";
     TRY(const json approved, context.post(target, {{"version", out["version"]}}));
     out.update(approved);
@@ -113,7 +119,12 @@ void print_approved_shared(const json& answer) {
       text_at(answer["name"], "en"), number_at(answer, "version"),
       text_at(answer, "institution_name"), sharers_text(answer["sharers"]),
       share_text(number_at(answer, "own_share")));
-  if (!is_signed) return fmt::print("nothing is signed yet: repeat the command with --sign\n");
+  if (!is_signed) {
+    return fmt::print("nothing is signed yet: repeat the command with {}--sign\n",
+                      answer.contains("file")
+                          ? ""
+                          : fmt::format("--version-number {} ", number_at(answer, "version")));
+  }
   if (!answer.contains("file")) return fmt::print("your institution has approved it\n");
   fmt::print("signed in {}; to be sent within {} days\n", text_at(answer, "file"),
              number_at(answer, "signature_ms") / 86'400'000);
@@ -195,7 +206,8 @@ void add_sharing_commands(CLI::App& product_group, Context& context) {
       add_action<ApproveOptions>(*approve, context, approve_shared, print_approved_shared);
   approve->add_option("product", options->file, "name or id of a published product, or its file")
       ->required();
-  approve->add_option("--version-number", options->version, "of that product; default: the newest");
+  approve->add_option("--version-number", options->version,
+                      "of that product; default: the newest. --sign needs it if there are several");
   approve->add_flag("--sign", options->signs, "agree to the terms and the share");
 
   auto* send =

@@ -7,6 +7,7 @@
 
 #include "contracts/catalog/state.h"
 #include "core/normalized_text.h"
+#include "crypto/hash.h"
 #include "node/claims/common/publishable.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
@@ -14,7 +15,8 @@
 namespace baolian::node {
 namespace {
 
-/// Terms that all co-insurers have approved, so that an enrolment need not search the catalogue.
+/// Hashes of registrations that all co-insurers have approved, so that an enrolment need not search
+/// the catalogue.
 constexpr Table<std::pair<ProductId, Hash>, Mark> kApprovedShares{258, "approved_shares",
                                                                   TableClass::index};
 
@@ -57,6 +59,15 @@ Result<CoInsurer> find_co_insurer(const Services& services, const contracts::Pro
   return found.begin()->second;
 }
 
+/// Validators follow the registration, and a co-insurer has read only the terms.
+bool is_registered_as_written(const contracts::ProductState& row, const contracts::Product& terms) {
+  const auto fields = [](const auto& one) {
+    return std::tie(one.cover_basis, one.authorization, one.payer_rank, one.premium_sources,
+                    one.from_day, one.to_day);
+  };
+  return fields(row) == fields(terms);
+}
+
 }  // namespace
 
 Result<std::vector<CoInsurer>> co_insurers(const Services& services, const PublicContents& contents,
@@ -74,6 +85,11 @@ Result<std::vector<CoInsurer>> co_insurers(const Services& services, const Publi
   }
   TRY(const contracts::Product terms, contents.product(registered->content));
   if (!is_shared_by_files(terms)) return out;
+  if (!is_registered_as_written(*registered, terms)) {
+    return fail(Errc::bad_argument,
+                "the product was registered with other values than its terms have; ask the lead "
+                "insurer for a new version");
+  }
   const auto approvals = publishers_of(services.state(), share_file(product, registered->content));
   for (const contracts::ProductSharer& named : terms.policies.sharers) {
     TRY(CoInsurer one, find_co_insurer(services, named, approvals));
@@ -126,7 +142,8 @@ Result<void> check_shares_approved(const Services& services, const PublicContent
                                    const ProductId& product, std::uint32_t version) {
   const auto registered = contracts::find_product(services.state(), product, version);
   if (!registered) return fail(Errc::not_found, "no such product");
-  if (services.store.has(kApprovedShares, {product, registered->content})) return ok();
+  const std::pair key(product, crypto::sha256(encode(*registered)));
+  if (services.store.has(kApprovedShares, key)) return ok();
   TRY(const std::vector<CoInsurer> all, co_insurers(services, contents, product, version));
   std::vector<std::string> missing;
   for (const CoInsurer& one : all) {
@@ -139,7 +156,7 @@ Result<void> check_shares_approved(const Services& services, const PublicContent
                               fmt::join(missing, ", ")));
   }
   Changes changes;
-  changes.put(kApprovedShares, {product, registered->content}, Mark());
+  changes.put(kApprovedShares, key, Mark());
   services.store.commit_later(std::move(changes));
   return ok();
 }

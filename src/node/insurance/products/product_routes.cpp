@@ -249,19 +249,6 @@ Result<v1::ShowRegistration::Out> show_registration(const ApiCall& call,
                                    .signature_ms = kSharerSignatureMs};
 }
 
-/// Validators follow the registration, and a co-insurer has read only the terms.
-Result<void> check_registered_as_written(const contracts::ProductState& row,
-                                         const contracts::Product& terms) {
-  const auto fields = [](const auto& one) {
-    return std::tie(one.cover_basis, one.authorization, one.payer_rank, one.premium_sources,
-                    one.from_day, one.to_day);
-  };
-  if (fields(row) == fields(terms)) return ok();
-  return api::bad_body(
-      "the product was registered with other values than its terms have; ask the lead insurer for "
-      "a new version");
-}
-
 /// The lead insurer's node may have skipped its checks, so they are made again.
 Result<v1::ApproveProduct::Out> approve_product(const ApiCall& call,
                                                 const v1::ApproveProduct::In& in) {
@@ -280,7 +267,6 @@ Result<v1::ApproveProduct::Out> approve_product(const ApiCall& call,
   TRY(const contracts::Product terms, call.node.contents.product(registered->content));
   TRY(const auto shares, named_sharers(services, terms, registered->insurer));
   TRY(check_shares_stay(call, in.product, version, shares));
-  TRY(check_registered_as_written(*registered, terms));
   const contracts::PublicFile file = share_file(in.product, registered->content);
   TRY(const auto content, file_publication(crypto::random_id<CatalogId>(), file));
   TRY(api::log_action(services, call.member, "product approve", in.product.hex(),
