@@ -90,7 +90,10 @@ def enrol_family(scene: Scene, terms: str, mother: str, father: str) -> list[str
     scene.policy(*enrol, "TWP01234567", "--birth", "1950-01-01")
     scene.refused("another policyholder", *enrol, father, "--holder", "示例公司")
     scene.refused("no family deductible", "enrol", "--person", mother, "--product", scene.town, *YEAR, "--family", "F-1")
+    scene.refused("has another one: 2027-12", *enrol[:3], "--from", "2027-01-26", "--to", "2028-01-25", *enrol[-3:], father)
     scene.policy(*enrol, father)
+    for nothing in ("0", "#N/A"):  # a product without families refuses each real number
+        scene.policy("enrol", "--person", scene.person(), "--product", scene.town, *YEAR, "--family", nothing)
     return [scene.policy("list", "--person", one)["policies"][0]["policy"] for one in (mother, father)]
 
 
@@ -158,7 +161,7 @@ def added_number(scene: Scene, terms: str, guardian: str, insured: str) -> None:
         scene.expect(one, to="2027-12-20")
 
 
-def lost_rows(scene: Scene, terms: str, relatives: list[str]) -> None:
+def lost_rows(scene: Scene, terms: str, relatives: list[str], stranger: str) -> None:
     """As after a restore: the year is held until the enrolment is repeated."""
     with local_rows.of_node(scene.net, INSURER) as rows:
         for key in rows.keys(155, 255):  # enrolled policies, and the tables 264 to 267
@@ -169,6 +172,8 @@ def lost_rows(scene: Scene, terms: str, relatives: list[str]) -> None:
     scene.city.wait("an adjuster's turn", lambda: scene.city.claim(INSURER, claim).get("state") == "in_review")
     scene.policy("enrol", "--person-file", scene.file(*relatives), "--product", terms, *YEAR, "--family", "F-2", "--skip-enrolled")
     decided(scene, report(scene, stay(relatives[1], "2027-07-05", "500", "0")), 50000)
+    strangers = scene.policy("add-number", "--person-file", scene.file(relatives[0]), "--new-file", scene.file(stranger), "--output", scene.net.root / "no.json", fine=(2, 3))
+    check("its own policy" in strangers["message"], f"equal terms do not make one person: {strangers}")
     again = scene.policy("add-number", "--person-file", scene.file(CERTIFICATE), "--new-file", scene.file(NEWBORN), "--output", scene.net.root / "no.json")
     check(again == {"restored": 1}, f"the numbers are joined again: {again}")
     expect(scene, scene.policy("list", "--person", NEWBORN)["policies"][0]["policy"], granted_fen=240000)
@@ -190,7 +195,7 @@ def test(_make: object, options: argparse.Namespace) -> None:
             added_number(scene, own, mother, insured)
             family(scene, mother, father, policies)
             same_moment(scene, relatives, stranger)
-            lost_rows(scene, shared, relatives)
+            lost_rows(scene, shared, relatives, stranger)
         finally:
             city.close(options.keep)
 

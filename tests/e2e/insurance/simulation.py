@@ -122,7 +122,8 @@ def conditions(actuary, persons):
     bills = ["m,2026-05-12,20000,11000,2026-05-10,F1", "c,2026-02-10,9000,0,2026-02-08,F1", "f,2026-09-08,8000,5500,2026-09-01,F1",
              "x,2026-01-09,9000,1000,2026-01-02,无", "y,2026-01-09,9000,1000,2026-01-02,无"]
     check(simulated(family, "admitted,家庭号", bills)[0] == [(10500_00, 1500_00)], "the child's bill waits for its fact")
-    check("No bill names a family" in simulated(family, "admitted,other", bills)[1], "a table without families")
+    table = actuary.file("no-families.csv", "\n".join(["person,discharged,total,paid_by_basic,admitted,other,diagnosis,class_c", *(one + ",,0" for one in bills)]))
+    actuary.refused("no bill names a family", family, table)
 
     def explained(product, file, *options):
         decisions = json.loads(actuary.run("--json", "product", "explain", product, "--bill", file, *options))["decisions"]

@@ -122,6 +122,10 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
     {"wrong_family",
      "the family number is rounded, belongs to another policyholder, or has 30 persons already",
      "家庭号已被表格软件取整、已用于其他投保单位，或该家庭已满30人"},
+    {"other_family_year",
+     "relatives share a deductible only with the same last day of cover, and this family has "
+     "another one",
+     "家庭成员的保障止期须一致才能共用免赔额，本人的止期与该家庭不同"},
     {"other", "", "本行内容有误"},
 }};
 
@@ -148,8 +152,9 @@ std::string LineNote::reason() const {
 
 std::string LineNote::reason_zh() const {
   const std::string text = fmt::format(fmt::runtime(words_of(code).zh), other_line);
-  // This detail has no English sentence, only the names of the class and its premium.
-  return code == LineCode::wrong_amount && !detail.empty() ? text + "：" + detail : text;
+  // These details have no English sentence, only a class with its premium, or a day.
+  const bool is_neutral = code == LineCode::wrong_amount || code == LineCode::other_family_year;
+  return is_neutral && !detail.empty() ? text + "：" + detail : text;
 }
 
 EnrolmentTerms EnrolmentTerms::of(const contracts::Product& product) {

@@ -61,6 +61,7 @@ enum class LineCode : std::uint8_t {
   not_paid,
   no_birth,
   wrong_family,
+  other_family_year,
   other,  ///< its detail is the whole reason
 };
 std::string_view code_name(LineCode code);

@@ -23,9 +23,10 @@ Salt family_key(const Services& services, const ProductId& product, std::uint32_
   return services.keys.keyed_hash("family", as_bytes(all));
 }
 
-void put_family_member(const Salt& family, const PolicyId& policy, Changes& changes) {
+void put_family_member(const Salt& family, const Salt& number, const PolicyId& policy,
+                       Changes& changes) {
   changes.put(kFamilies, policy, family);
-  changes.put(kPoliciesOfFamilies, {family, policy}, {});
+  for (const Salt& key : {family, number}) changes.put(kPoliciesOfFamilies, {key, policy}, {});
 }
 
 Result<std::vector<PolicyId>> enrolled_in_family(const Services& services, const Salt& family) {

@@ -12,11 +12,14 @@ namespace baolian::node {
 /// Leaves room in GrantFacts::family for changes of class and added numbers.
 inline constexpr std::size_t kFamilyMembersMax = 30;
 
+inline constexpr std::uint32_t kAnyLastDay = 0;
+
 /// `last_day`: of the cover, as agreed at the enrolment.
 Salt family_key(const Services& services, const ProductId& product, std::uint32_t last_day,
                 std::string_view number);
-/// Commit it before the enrolment is sent.
-void put_family_member(const Salt& family, const PolicyId& policy, Changes& changes);
+/// Commit it before the enrolment is sent. `number`: the key with kAnyLastDay.
+void put_family_member(const Salt& family, const Salt& number, const PolicyId& policy,
+                       Changes& changes);
 /// The policies on the chain that were enrolled into this family.
 Result<std::vector<PolicyId>> enrolled_in_family(const Services& services, const Salt& family);
 

@@ -12,6 +12,7 @@
 #include "core/normalized_text.h"
 #include "crypto/base64.h"
 #include "formats/fhir/persons/identity_documents.h"
+#include "formats/input/placeholders.h"
 #include "formats/input/sheet.h"
 #include "formats/input/table.h"
 #include "node/claims/common/co_insurers.h"
@@ -121,9 +122,10 @@ class EnrolLineReader {
 
   /// An employer's list can name families for another product.
   Result<void> take_family(const v1::EnrolLineInput& item, Read& out) const {
-    if (normalized(item.family).empty()) return ok();
+    if (!input::names_family(normalized(item.family))) return ok();
     if (product_.has_families) {
       out.own.family = family_key(services_, product_.id, out.line.to_day, item.family);
+      out.own.family_number = family_key(services_, product_.id, kAnyLastDay, item.family);
     } else if (!is_list_) {
       return bad_body("the product has no family deductible; leave out the family number");
     }
@@ -280,6 +282,26 @@ Result<void> keep_age_of_year(const Services& services, const EarlierPolicies& e
   return ok();
 }
 
+/// Relatives with another last day would silently get a deductible of their own.
+/// `first`: the family that each number has in the earlier lines of the request.
+Result<LineNote> check_last_day(const Services& services, const EnrolmentRequest::Line& line,
+                                const contracts::EnrolLine& days, std::map<Salt, Salt>& first) {
+  if (!line.family) return LineNote();
+  TRY(const auto members, enrolled_in_family(services, *line.family));
+  TRY(const auto numbered, enrolled_in_family(services, line.family_number));
+  for (const PolicyId& id : numbered) {
+    const auto other = contracts::find_policy(services.state(), id);
+    TRY(const auto row, services.store.get(kEnrolledPolicies, id));
+    if (members.empty() && other && row && same_normalized(row->holder, line.row.holder) &&
+        other->last_covered_day() >= days.from_day && other->from_day <= days.to_day) {
+      return LineNote{LineCode::other_family_year, contracts::civil_date_text(other->to_day)};
+    }
+  }
+  const bool is_same =
+      first.try_emplace(line.family_number, *line.family).first->second == line.family;
+  return LineNote{is_same ? LineCode::none : LineCode::other_family_year};
+}
+
 /// Employers number their families alike, so a number in use must be of the same policyholder.
 /// `joined`: how many earlier lines of the request each family has.
 Result<LineNote> check_new_line(const Services& services, const EnrolmentRequest::Line& line,
@@ -302,7 +324,7 @@ void put_line(const Services& services, const PolicyId& policy, const EnrolmentR
   if (line.manual_review) changes.put(kHeldPolicies, policy, *line.manual_review);
   if (const std::string& holder = line.row.holder; !holder.empty())
     changes.put(kPoliciesOfHolders, {holder_key(services, holder), policy}, {});
-  if (line.family) put_family_member(*line.family, policy, changes);
+  if (line.family) put_family_member(*line.family, line.family_number, policy, changes);
   if (line.repeats) put_repetition(services, *line.repeats, {policy, line.row.person}, changes);
 }
 
@@ -508,7 +530,6 @@ Result<EnrolmentRequest> read_enrolment(const ApiCall& call, const v1::Enrolment
   TRY(EnrolledProduct product, read_enrolled_product(call, in, is_list));
   out.content.product = product.id;
   out.content.product_version = product.version;
-  out.has_families = product.has_families;
   out.is_new_policy_year = in.choices.new_policy_year;
   const v1::ScopeInput limits{
       .purposes = in.purposes, .classes = in.classes, .level_max = in.level_max};
@@ -584,6 +605,7 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
   std::vector<KeptForm> forms;
   std::vector<EnrolmentRequest::Line> lines;
   std::map<Salt, std::size_t> families;
+  std::map<Salt, Salt> first_families;
   Changes lost;
   const auto refuse_line = [&](const auto& line, const LineNote& why) -> Result<void> {
     if (!is_list) return bad_body("person " + std::to_string(line.place) + ": " + why.reason());
@@ -615,13 +637,16 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
       request.skipped.push_back(line.place);
       if (!is_first || !earlier.until_the_end) continue;
       request.policies_had.push_back(*earlier.until_the_end);
-      if (request.has_families && !services.store.has(kEnrolledPolicies, *earlier.until_the_end))
+      if (!services.store.has(kEnrolledPolicies, *earlier.until_the_end))
         put_line(services, *earlier.until_the_end, line, lost);  // by a restore
       continue;
     }
     TRY(line.manual_review, mark_of_renewed(services, earlier));
     TRY(keep_age_of_year(services, earlier, line.row));
-    TRY(const LineNote note, check_new_line(services, line, families));
+    TRY(LineNote note, check_last_day(services, line, request.content.lines[i], first_families));
+    if (!note) {
+      TRY(note, check_new_line(services, line, families));
+    }
     if (note) {
       TRY(refuse_line(line, note));
       continue;

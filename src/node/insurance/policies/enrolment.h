@@ -34,6 +34,7 @@ struct EnrolmentRequest {
     EnrolledPolicy row{};
     std::optional<StaffNote> manual_review{};  ///< of the policy that it renews
     std::optional<Salt> family{};
+    Salt family_number{};  ///< the key of that family with any last day
     std::optional<NumberedPolicy> repeats{};
   };
   // One item for each person, in the same order.
@@ -41,7 +42,6 @@ struct EnrolmentRequest {
   KeptForms forms;
   std::vector<Line> lines{};
 
-  bool has_families = false;
   bool is_repetition = false;  ///< under an added number
   bool is_new_policy_year = false;
   std::vector<v1::RefusedPerson> refused{};

@@ -179,6 +179,13 @@ struct ThreadResult {
 }  // namespace
 
 Result<Report> simulate(const Plan& plan, const Bills& bills, const Workers& workers) {
+  const auto needs_families = [](const Design& one) { return one.product.has_family_deductible(); };
+  if (std::ranges::any_of(plan.designs, needs_families) &&
+      std::ranges::none_of(bills.bills, &Bill::family)) {
+    return fail(Errc::bad_argument,
+                "the product has a family deductible, but no bill names a family. Give the table a "
+                "column family, or name it with --columns family=LETTER");
+  }
   const std::vector<PolicySimulator> simulators(plan.designs.begin(), plan.designs.end());
   const std::vector<std::span<const Bill>> persons = by_family(bills.bills);
   std::vector<ThreadResult> results(workers.threads, {std::vector<Tally>(simulators.size())});

@@ -80,11 +80,6 @@ bool follows_from_sum(const contracts::Product& product, const contracts::Liabil
 /// Terms of the product that these bills say nothing about.
 void warn_of_unused_terms(const contracts::Product& product, const std::vector<Bill>& bills,
                           const auto& warn) {
-  if (product.has_family_deductible() && std::ranges::none_of(bills, &Bill::family)) {
-    warn(
-        "No bill names a family, so each person bears the whole family deductible and the payouts "
-        "are too low. Give the table a column family.");
-  }
   if (product.covers_visits() && std::ranges::none_of(bills, &Bill::is_visit)) {
     warn(
         "The product covers ordinary visits, but no bill is one. A table tells them by its column "

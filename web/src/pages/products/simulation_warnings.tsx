@@ -16,7 +16,6 @@ const CHINESE: [RegExp, string][] = [
   [/^The lab.* noise for pricing\.$/, '实验室账单的噪声过大，不宜用于定价。'],
   [/^The lab.* the diagnoses (.+)\.$/, '实验室账单仅含主要诊断为 $1 的费用。'],
   [/^These bills cannot price liability (\d+) \((.+) \| .*/, '这些账单无法测算责任 $1（$2），请勿采用其赔付金额。'],
-  [/^No bill names a family.*/, '账单均无家庭号，每人各自承担全部家庭免赔额，赔付金额因此偏低。请在表格中增加“家庭号”列。'],
   [/^The product covers ordinary visits.*/, '本产品保障普通门急诊，但账单中没有此类账单。表格请用“账单类型”列注明。'],
   [/^A table has no item codes.*/, '表格没有项目编码，针对特定项目的分项限额未起作用，赔付金额可能偏高。'],
   [
