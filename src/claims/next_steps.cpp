@@ -129,6 +129,9 @@ void follow_decision(const ClaimRows& c, const DecisionRow& d, const LocalFacts&
   const DecisionFacts& known = f.decisions.at(d.number);
   if (is_lost(d, known, f)) {
     out.push_back({.kind = StepKind::fetch_openings, .number = d.number, .when_back = f.regulator});
+    // The books need a payment that the chain has, even if nobody knows its person any more.
+    if (known.payout && payment_step(d, known) == StepKind::close_payment)
+      out.push_back({.kind = StepKind::close_payment, .number = d.number});
     return;
   }
   // A bill that contradicts its report may name another person, so nobody gets a letter about it.

@@ -168,6 +168,15 @@ TEST_CASE("nothing follows a decision whose openings or person are lost", "[clai
   CHECK(claim.steps() == "fetch_openings");
 }
 
+TEST_CASE("a posted payment is booked although its person is lost", "[claims]") {
+  Claim claim(ClaimPhase::decided);
+  claim.decision().paid_at = kNow;
+  claim.facts.has_person = false;
+  CHECK(claim.steps().contains("close_payment"));
+  claim.known().payout.reset();
+  CHECK(claim.steps() == "fetch_openings");
+}
+
 TEST_CASE("a letter that is owed is written before the payment, and waits for its person",
           "[claims]") {
   Claim claim(ClaimPhase::decided);

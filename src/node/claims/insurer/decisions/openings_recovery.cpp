@@ -16,6 +16,7 @@
 #include "node/persons/correspondence/handed_in_bills.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
+#include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/stored_bills.h"
@@ -276,11 +277,21 @@ Result<void> OpeningsRecovery::find_person(const ClaimId& id, const contracts::C
     }
   }
   if (claimants_.find(id)) return ok();
+  TRY(const auto row, services_.store.get(kEnrolledPolicies, claim.policy));
+  if (row) {
+    claimants_.keep(id, row->person);
+    return ok();
+  }
   const auto enrolled =
       contracts::find_consent(services_.state(), contracts::enrolment_consent(claim.policy));
   if (!enrolled) return fail(Errc::not_found, "the policy's enrolment is not on this chain");
-  TRY(const KeptForm form, services_.forms.find(enrolled->terms.evidence));
-  claimants_.keep(id, vault::normalize_person_id(form.form.person));
+  const auto form = services_.forms.find(enrolled->terms.evidence);
+  if (!form) {
+    return fail(
+        Errc::not_found,
+        "a restore has lost the person of a policy; repeat the enrolments since the backup");
+  }
+  claimants_.keep(id, vault::normalize_person_id(form->form.person));
   return ok();
 }
 
