@@ -58,7 +58,7 @@ const std::array<ColumnTitles, kColumns>& column_titles() {
        {"DIRECTION", "借贷标志", "借贷标识", "借贷方向", "借贷", "借/贷", "收支", "收/支",
         "收支方向", "收支类型", "收付标志", "DEBIT/CREDIT", "D/C"}},
       {"day",
-       {"记账日期", "入账日期", "交易日期", "交易时间", "交易日", "日期", "DAY", "DATE",
+       {"记账日期", "入账日期", "交易日期", "交易日", "日期", "交易时间", "DAY", "DATE",
         "BOOKINGDATE", "TRANSACTIONDATE"}},
   }};
   return titles;
@@ -143,6 +143,10 @@ class StatementColumns {
   std::string_view cell(const input::SheetRow& row, Column column) const {
     return places_[column].empty() ? "" : row.cell(places_[column].front());
   }
+  bool has_reference(const input::SheetRow& row) const {
+    return !std::ranges::all_of(places_[reference],
+                                [&](std::size_t place) { return is_empty(row.cell(place)); });
+  }
   bool has_signed_amounts() const { return !has_sides() && places_[direction].empty(); }
 
   Result<StatementLine> read(const input::SheetRow& row) {
@@ -214,11 +218,18 @@ Result<Statement> read_statement(std::string_view bytes, const std::string& name
   bool has_payment = false;
   const auto add = [&](const input::SheetRow& row) -> Result<void> {
     if (!row.fault.empty()) return fail(Errc::bad_argument, row.fault);
+    // Banks put counts and sums below the bookings.
+    const std::string_view when = columns.cell(row, day);
+    if (!when.empty() && !columns.has_reference(row) &&
+        !input::read_day(when, utc_offset_minutes)) {
+      sheet.notes().leave_out(row.line, "neither a day nor a reference");
+      return ok();
+    }
     TRY(StatementLine line, columns.read(row));
     has_payment = has_payment || line.amount > 0;
     std::string_view why = line.amount == 0 ? "no amount" : "";
-    if (why.empty() && !columns.cell(row, day).empty()) {
-      TRY(const std::int32_t booked, input::read_day(columns.cell(row, day), utc_offset_minutes));
+    if (why.empty() && !when.empty()) {
+      TRY(const std::int32_t booked, input::read_day(when, utc_offset_minutes));
       if (booked < 0 || contracts::civil_month(static_cast<std::uint32_t>(booked)) != month)
         why = "another month";
     }
