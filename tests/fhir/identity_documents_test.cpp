@@ -63,6 +63,7 @@ TEST_CASE("documents: a Patient's resident number counts first, and the order ne
   const std::pair<std::string, std::string> permit{"hk-macao-permit", "H12345678"};
   CHECK(patient_number({permit, {"passport", "CHNK12345678"}}) == "HMPH12345678");
   CHECK(patient_number({{"passport", "CHNK12345678"}, permit}) == "HMPH12345678");
+  CHECK(patient_number({permit, {permit.first, "H1234567802"}}) == "HMPH12345678");
   CHECK(patient_number({permit, {permit.first, "H12345679"}}).contains("two different numbers"));
   CHECK(patient_number({{"passport", "K12345678"}}).contains("needs its country"));
 }

@@ -97,6 +97,13 @@ Result<std::string> number_of_document(Document document, std::string_view value
   std::string number = vault::normalize_person_id(value);
   const std::string prefix = form.prefix.empty() ? country_code(country) : std::string(form.prefix);
   if (!number.starts_with(prefix)) number.insert(0, prefix);
+  // Two further digits count how often a permit was issued.
+  const bool is_permit =
+      document == Document::hk_macao_permit || document == Document::taiwan_permit;
+  const std::size_t length = kPrefixLength + form.length;
+  if (is_permit && number.size() == length + 2 &&
+      number.find_first_not_of(kDecimals, length) == std::string::npos)
+    number.resize(length);
   if (has_document_form(form, number)) return number;
   return fail(Errc::bad_argument, form.needed);
 }

@@ -214,7 +214,8 @@ bool is_of_wrong_person(const Services& services, const contracts::EncounterStat
 std::string wrong_person_advice(const EncounterId& other) {
   return "another person's stay has this number on these days. If it named the wrong person, run "
          "'baolian counter reverse " +
-         other.hex().substr(0, 12) + " --wrong-person'";
+         other.hex().substr(0, 12) +
+         " --wrong-person'. If the same person has a new ID number, send the bill with the old one";
 }
 
 std::string wrong_person_note(bool is_at_counter) {
