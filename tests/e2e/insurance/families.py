@@ -92,8 +92,9 @@ def enrol_family(scene: Scene, terms: str, mother: str, father: str) -> list[str
     scene.refused("no family deductible", "enrol", "--person", mother, "--product", scene.town, *YEAR, "--family", "F-1")
     scene.refused("has another one: 2027-12", *enrol[:3], "--from", "2027-01-26", "--to", "2028-01-25", *enrol[-3:], father)
     scene.policy(*enrol, father)
-    for nothing in ("0", "#N/A"):  # a product without families refuses each real number
-        scene.policy("enrol", "--person", scene.person(), "--product", scene.town, *YEAR, "--family", nothing)
+    scene.policy("enrol", "--person", scene.person(), "--product", scene.town, *YEAR, "--family", "0.00")  # it would refuse a real number
+    for word in ("#REF!", "待定", "Err:502"):
+        scene.refused("needs a digit", *enrol[:-2], word, "--person", father)
     return [scene.policy("list", "--person", one)["policies"][0]["policy"] for one in (mother, father)]
 
 
@@ -161,8 +162,9 @@ def added_number(scene: Scene, terms: str, guardian: str, insured: str) -> None:
         scene.expect(one, to="2027-12-20")
 
 
-def lost_rows(scene: Scene, terms: str, relatives: list[str], stranger: str) -> None:
+def lost_rows(scene: Scene, terms: str, relatives: list[str], stranger: str, added: tuple[str, str, str]) -> None:
     """As after a restore: the year is held until the enrolment is repeated."""
+    own, guardian, insured = added
     with local_rows.of_node(scene.net, INSURER) as rows:
         for key in rows.keys(155, 255):  # enrolled policies, and the tables 264 to 267
             if key[0] == 155 or key[1] in range(8, 12):
@@ -174,9 +176,15 @@ def lost_rows(scene: Scene, terms: str, relatives: list[str], stranger: str) -> 
     decided(scene, report(scene, stay(relatives[1], "2027-07-05", "500", "0")), 50000)
     strangers = scene.policy("add-number", "--person-file", scene.file(relatives[0]), "--new-file", scene.file(stranger), "--output", scene.net.root / "no.json", fine=(2, 3))
     check("its own policy" in strangers["message"], f"equal terms do not make one person: {strangers}")
+    scene.policy("enrol", "--person", NEWBORN, "--product", own, *YEAR, "--guardian", guardian, "--skip-enrolled")
+    scene.policy("enrol", "--person", CERTIFICATE, "--product", own, *YEAR, "--guardian", guardian, "--birth", "2027-01-01", "--skip-enrolled")
+    other = scene.policy("add-number", "--person-file", scene.file(insured), "--new-file", scene.file(NEWBORN), "--output", scene.net.root / "no.json", fine=(2, 3))
+    check("its own policy" in other["message"], f"the officer has signed another pair: {other}")
     again = scene.policy("add-number", "--person-file", scene.file(CERTIFICATE), "--new-file", scene.file(NEWBORN), "--output", scene.net.root / "no.json")
     check(again == {"restored": 1}, f"the numbers are joined again: {again}")
     expect(scene, scene.policy("list", "--person", NEWBORN)["policies"][0]["policy"], granted_fen=240000)
+    copy = report(scene, stay(NEWBORN, "2027-02-09", "7000", "1000"))  # the first bill had the birth certificate
+    scene.city.wait("an adjuster gets the copy", lambda: scene.city.claim(INSURER, copy).get("state") == "in_review")
 
 
 def test(_make: object, options: argparse.Namespace) -> None:
@@ -195,7 +203,7 @@ def test(_make: object, options: argparse.Namespace) -> None:
             added_number(scene, own, mother, insured)
             family(scene, mother, father, policies)
             same_moment(scene, relatives, stranger)
-            lost_rows(scene, shared, relatives, stranger)
+            lost_rows(scene, shared, relatives, stranger, (own, mother, insured))
         finally:
             city.close(options.keep)
 

@@ -177,6 +177,8 @@ def paid_once(desk):
     divided = stay(CHILD, "08-15", 6100, 2500, 3, code="3306012600")
     bundles.resources(divided, "Claim")[0]["identifier"][1]["value"] = "00000003"
     refused(desk.accept(again, divided, fine=None), "invoice_already_reported")
+    bundles.resources(divided, "Claim")[0]["identifier"][1]["value"] = "0000000003"
+    refused(desk.accept(again, divided, fine=None), "invoice_already_reported")
     desk.net.cli(CLERK, "invoice", "return", again[:8], "--reason", "该票据已报销")
     notice = desk.city.wait("the person gets a notice", lambda: desk.notices(SECOND, CHILD, "invoice_returned"))
     check(len(notice) == 1 and "已被退回" in notice[0] and "was returned" in notice[0], notice)
@@ -327,6 +329,9 @@ def visit_and_sale(desk, days):
     for number, day, kind, total, payout in ((13, "10-07", "outpatient", 400, 12_000), (14, "10-08", "pharmacy_sale", 450, 16_000)):
         row = desk.accept(desk.waiting(STRANGER), stay(STRANGER, day, total, 150, number, kind=kind))
         desk.city.wait(f"the bank pays for the {kind}", lambda: desk.by_bank(FIRST, row["claims"][0]) == [payout])
+    at_counter = stay(STRANGER, "10-07", 400, 150, 56, code="", item="ward", kind="outpatient")
+    claim = desk.city.ask(f"{HOSPITAL}-registrar", "/v1/discharges", at_counter)["discharges"][0]["claims"][0]["claim"]
+    check("total_and_day" in desk.referred(claim), f"a visit has no day tags, and is compared all the same: {desk.referred(claim)}")
 
 
 def test(_network: object, options: argparse.Namespace) -> None:

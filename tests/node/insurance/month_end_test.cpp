@@ -240,6 +240,9 @@ TEST_CASE("statements as banks write them", "[month end]") {
   refuses("日期,金额\n2026-03-01,-5\n", "has no references");
   refuses("流水号,金额\n,-5\n", "has no references");
   refuses("流水号,日期\nA1,2026-03-01\n", "needs columns for debit and credit");
+  CHECK(lines_of("日期,借方,贷方,流水号\n20260301,5,,A1\n总收入笔数,总收入金额,总支出笔数,"
+                 "总支出金额\n0,0.00,1,5.00\n") == "A1=500;");
+  refuses("日期,金额,流水号\n20260301,-5,A1\n三月,-5,A2\n20260302,-5,A3\n", "line 3");
   refuses("流水号,金额\nA1,5\n", "direction is not known");
   refuses("流水号,金额\nA1,-5\nA2,五\n", "line 3: it is no amount");
   refuses("流水号,金额\n2.02603E+17,-5\n", "has rounded the reference");

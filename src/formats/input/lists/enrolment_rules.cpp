@@ -120,8 +120,9 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
     {"no_birth", "an enrolment under this document needs the day of birth",
      "使用该证件投保须填写出生日期"},
     {"wrong_family",
-     "the family number is rounded, belongs to another policyholder, or has 30 persons already",
-     "家庭号已被表格软件取整、已用于其他投保单位，或该家庭已满30人"},
+     "the family number has no digit, is rounded, belongs to another policyholder, or has 30 "
+     "persons already",
+     "家庭号不含数字、已被表格软件取整、已用于其他投保单位，或该家庭已满30人"},
     {"other_family_year",
      "relatives share a deductible only with the same last day of cover, and this family has "
      "another one",

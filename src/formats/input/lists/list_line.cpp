@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "formats/fhir/money.h"
+#include "formats/input/lists/family_number.h"
 #include "formats/input/table_cells.h"
 
 namespace baolian::input {
@@ -135,10 +136,9 @@ class LineReader {
   }
 
   LineNote read_family() {
-    const std::string_view text = cell(ListColumn::family);
-    if (text.empty() || (value_of_cell(text) & (says::kNothing | says::kNo)) != 0) return {};
-    if (is_rounded(text)) return {LineCode::wrong_family};
-    line_.family = text;
+    auto number = family_number(cell(ListColumn::family));
+    if (!number) return {LineCode::wrong_family};
+    line_.family = *std::move(number);
     return {};
   }
 

@@ -84,7 +84,11 @@ Result<void> ClaimReader::add_payout(const ClaimId& id, const contracts::ClaimSt
   if (!kept && kept.error().code != Errc::not_found) return kept.error();
   out.lacks_payout = out.lacks_payout || !kept;
   if (!kept) return ok();
-  const BalanceOpening whole = opened_[decided->decision] = whole_payout(kept->file);
+  const BalanceOpening whole = whole_payout(kept->file);
+  {
+    const std::scoped_lock lock(mutex_);
+    opened_[decided->decision] = whole;
+  }
   Payout& one = out.payouts.emplace_back(Payout{.number = number,
                                                 .at = decided->decided_at,
                                                 .bill_version = decided->payload_version,
@@ -108,6 +112,7 @@ Result<void> ClaimReader::add_payout(const ClaimId& id, const contracts::ClaimSt
     return ok();
   }
   const auto month = static_cast<std::uint16_t>(month_at(services_, one.at).value);
+  const std::scoped_lock lock(mutex_);
   const auto [account, is_new] = settled_.try_emplace({services_.self, claim.reporter, month});
   if (is_new) {
     const auto row = contracts::find_account(services_.state(), account->first);

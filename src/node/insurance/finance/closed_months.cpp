@@ -1,13 +1,18 @@
 #include "node/insurance/finance/closed_months.h"
 
 #include <algorithm>
+#include <mutex>
+#include <thread>
 
 #include "node/claims/hospital/invoices/submissions.h"
+#include "node/runtime/scheduling/workers.h"
 
 namespace baolian::node::finance {
 namespace {
 
-constexpr std::size_t kRowsAtOnce = 1'000;
+/// More decrypted rows would need new guarded memory, which is slow.
+constexpr std::size_t kRowsAtOnce = 128;
+constexpr std::size_t kClaimsAtOnce = 1'000;
 
 /// Ascending. The journal adds the ids of stays if the institution is also a hospital.
 Result<std::vector<ClaimId>> claims_to_close(const Services& services, std::uint32_t month) {
@@ -61,12 +66,15 @@ class Closing {
     }));
     services_.store.commit_later(std::exchange(changes_, {}));
     TRY(const std::vector<ClaimId> ids, claims_to_close(services_, month_));
-    for (std::size_t i = 0; i < ids.size(); ++i) {
-      TRY(step("claims", i, ids.size()));
-      TRY(add(ids[i]));
-      if (i % kRowsAtOnce == 0) services_.store.commit_later(std::exchange(changes_, {}));
+    const pricing::Workers workers{std::min(std::thread::hardware_concurrency(), 4U)};
+    for (std::size_t first = 0; first < ids.size(); first += kClaimsAtOnce) {
+      TRY(step("claims", first, ids.size()));
+      std::vector<Result<void>> added(std::min(kClaimsAtOnce, ids.size() - first), ok());
+      workers.for_each(added.size(),
+                       [&](std::size_t i, unsigned) { added[i] = add(ids[first + i]); });
+      for (Result<void>& one : added) TRY(std::move(one));
+      services_.store.commit_later(std::exchange(changes_, {}));
     }
-    services_.store.commit_later(std::exchange(changes_, {}));
     MonthSums out{.month = month_};
     for (const auto& [cell, amounts] : cells_) {
       out.cells.push_back({cell, amounts});
@@ -92,6 +100,7 @@ class Closing {
     return services_.store.get(kRegisters, {*last, key});
   }
 
+  /// Several threads call it.
   Result<void> add(const ClaimId& id) {
     const ledger::StateReader& state = services_.state();
     const TimeMs end = end_of(services_, month_);
@@ -105,12 +114,13 @@ class Closing {
       cell.discharge_month = stay->last_month;
     }
     TRY(const ClaimHistory history, reader_.history(id, *claim, cell));
-    if (history.lacks_payout) lacking_.insert(claim->product);
     row.position = position_at(history, end);
     row.paid_in_month = row.position.amounts.paid();
-    cells_[row.position.cell].add(row.position.amounts);
     const FiledClaim key{claim->filed_at, id};
     TRY(const auto before, counted(key));
+    const std::scoped_lock lock(mutex_);
+    if (history.lacks_payout) lacking_.insert(claim->product);
+    cells_[row.position.cell].add(row.position.amounts);
     if (before) {
       row.paid_in_month -= before->position.amounts.paid();
       cells_[before->position.cell].add(before->position.amounts, -1);
@@ -124,6 +134,7 @@ class Closing {
   const Services& services_;
   const std::uint32_t month_;
   ClaimReader reader_;
+  std::mutex mutex_;  ///< of the following members
   std::map<Cell, Amounts> cells_;
   std::map<ProductId, std::uint64_t> rows_;
   std::set<ProductId> lacking_;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <mutex>
 
 #include "node/claims/common/journal.h"
 #include "node/insurance/finance/figures.h"
@@ -25,7 +26,7 @@ class ClaimReader {
  public:
   ClaimReader(const Services& services, std::uint32_t month) : services_(services), month_(month) {}
 
-  /// Without the decisions of later months.
+  /// Without the decisions of later months. Safe for concurrent use.
   Result<ClaimHistory> history(const ClaimId& id, const contracts::ClaimState& claim, Cell cell);
   /// What the decisions that were countersigned in the month add to the product's payouts.
   /// nullopt: they do not open the chain's commitment.
@@ -37,6 +38,7 @@ class ClaimReader {
 
   const Services& services_;
   const std::uint32_t month_;
+  std::mutex mutex_;  ///< of the two maps
   std::map<Commitment, contracts::BalanceOpening> opened_;
   std::map<contracts::AccountId, TimeMs> settled_;
 };

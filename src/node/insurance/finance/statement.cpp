@@ -143,10 +143,6 @@ class StatementColumns {
   std::string_view cell(const input::SheetRow& row, Column column) const {
     return places_[column].empty() ? "" : row.cell(places_[column].front());
   }
-  bool has_reference(const input::SheetRow& row) const {
-    return !std::ranges::all_of(places_[reference],
-                                [&](std::size_t place) { return is_empty(row.cell(place)); });
-  }
   bool has_signed_amounts() const { return !has_sides() && places_[direction].empty(); }
 
   Result<StatementLine> read(const input::SheetRow& row) {
@@ -218,15 +214,9 @@ Result<Statement> read_statement(std::string_view bytes, const std::string& name
   bool has_payment = false;
   const auto add = [&](const input::SheetRow& row) -> Result<void> {
     if (!row.fault.empty()) return fail(Errc::bad_argument, row.fault);
-    // Banks put counts and sums below the bookings.
-    const std::string_view when = columns.cell(row, day);
-    if (!when.empty() && !columns.has_reference(row) &&
-        !input::read_day(when, utc_offset_minutes)) {
-      sheet.notes().leave_out(row.line, "neither a day nor a reference");
-      return ok();
-    }
     TRY(StatementLine line, columns.read(row));
     has_payment = has_payment || line.amount > 0;
+    const std::string_view when = columns.cell(row, day);
     std::string_view why = line.amount == 0 ? "no amount" : "";
     if (why.empty() && !when.empty()) {
       TRY(const std::int32_t booked, input::read_day(when, utc_offset_minutes));
@@ -236,11 +226,21 @@ Result<Statement> read_statement(std::string_view bytes, const std::string& name
     why.empty() ? out.lines.push_back(std::move(line)) : sheet.notes().leave_out(row.line, why);
     return ok();
   };
-  for (;;) {
-    TRY(const std::optional<input::SheetRow> row, sheet.next_data());
+  // Banks put counts and sums below the bookings. So rows without a day wait for the next booking.
+  std::vector<input::SheetRow> undated;
+  for (bool has_booking = false;;) {
+    TRY(std::optional<input::SheetRow> row, sheet.next_data());
     if (!row) break;
-    TRY(fhir::with_place(fmt::format("line {}", row->line), add(*row)));
+    const std::string_view when = columns.cell(*row, day);
+    const bool is_undated = !when.empty() && !input::read_day(when, utc_offset_minutes);
+    undated.push_back(*std::move(row));
+    if (has_booking && is_undated) continue;
+    for (const input::SheetRow& one : std::exchange(undated, {}))
+      TRY(fhir::with_place(fmt::format("line {}", one.line), add(one)));
+    has_booking = true;
   }
+  for (const input::SheetRow& one : undated)
+    sheet.notes().leave_out(one.line, "below the last day");
   const auto has_reference = [](const StatementLine& one) { return !one.references.empty(); };
   if (!out.lines.empty() && std::ranges::none_of(out.lines, has_reference))
     return without_references();

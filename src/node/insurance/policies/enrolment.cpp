@@ -12,7 +12,7 @@
 #include "core/normalized_text.h"
 #include "crypto/base64.h"
 #include "formats/fhir/persons/identity_documents.h"
-#include "formats/input/placeholders.h"
+#include "formats/input/lists/family_number.h"
 #include "formats/input/sheet.h"
 #include "formats/input/table.h"
 #include "node/claims/common/co_insurers.h"
@@ -122,10 +122,11 @@ class EnrolLineReader {
 
   /// An employer's list can name families for another product.
   Result<void> take_family(const v1::EnrolLineInput& item, Read& out) const {
-    if (!input::names_family(normalized(item.family))) return ok();
+    TRY(const std::string number, input::family_number(item.family));
+    if (number.empty()) return ok();
     if (product_.has_families) {
-      out.own.family = family_key(services_, product_.id, out.line.to_day, item.family);
-      out.own.family_number = family_key(services_, product_.id, kAnyLastDay, item.family);
+      out.own.family = family_key(services_, product_.id, out.line.to_day, number);
+      out.own.family_number = family_key(services_, product_.id, kAnyLastDay, number);
     } else if (!is_list_) {
       return bad_body("the product has no family deductible; leave out the family number");
     }

@@ -1,7 +1,7 @@
 #include "node/insurance/policies/number_addition.h"
 
 #include <algorithm>
-#include <tuple>
+#include <set>
 
 #include "contracts/parameters.h"
 #include "contracts/policies/policies.h"
@@ -58,31 +58,40 @@ Result<Policies> policies_to_repeat(const Services& services, const std::string&
   return fail(Errc::not_found, "the old number has no policy here whose bills can still be filed");
 }
 
+/// Its salt follows from the two numbers, so that the chain proves the pair after a restore.
+KeptForm repetition_form(const Services& services, const NumberedPolicy& old,
+                         const std::string& added, const std::string& guardian) {
+  const std::string paper = repetition_reference(old.policy);
+  const std::string pair = paper + "/" + old.number + "/" + added;
+  return {{{}, {}, added, guardian.empty() ? paper : guardian_reference(guardian, paper)},
+          services.keys.keyed_hash("added number", as_bytes(pair))};
+}
+
 /// A restore can lose the rows of a repetition that is on the chain. Returns how many it wrote.
 Result<std::uint64_t> restore_repetitions(const Services& services, const std::string& old,
                                           const std::string& added) {
   TRY(const Person person, services.pseudonyms.find(added, {.audience = services.self}));
-  const Policies earlier = policies_under(services.state(), subjects_of_insured(services, old));
+  const Policies own = policies_under(services.state(), person.lasting(services.self));
   Changes changes;
   std::uint64_t out = 0;
-  for (const auto& [id, one] : policies_under(services.state(), person.lasting(services.self))) {
-    const auto repeated = std::ranges::find_if(earlier, [&](const auto& other) {
-      const auto terms = [](const contracts::PolicyState& of) {
-        return std::tie(of.product, of.product_version, of.premium_class, of.from_day, of.to_day);
-      };
-      return terms(other.second) == terms(one) && other.second.enrolled_at < one.enrolled_at;
-    });
-    // Most persons of a city have equal terms.
-    if (repeated == earlier.end() || services.store.has(kEnrolledPolicies, id) ||
-        !is_signed_by_officer(services, one))
-      continue;
-    TRY(const auto kept, services.store.get(kEnrolledPolicies, repeated->first));
-    EnrolledPolicy row = kept.value_or(EnrolledPolicy{{}, old});
-    changes.put(kEnrolledPolicies, repeated->first, row);
-    put_repetition(services, {repeated->first, row.person}, {id, added}, changes);
-    row.person = added;
-    changes.put(kEnrolledPolicies, id, row);
-    ++out;
+  for (const auto& [repeated, state] :
+       policies_under(services.state(), subjects_of_insured(services, old))) {
+    TRY(const auto kept, services.store.get(kEnrolledPolicies, repeated));
+    const EnrolledPolicy first = kept.value_or(EnrolledPolicy{{}, old});
+    for (const std::string& guardian : std::set{first.guardian, std::string()}) {
+      const KeptForm form = repetition_form(services, {repeated, first.person}, added, guardian);
+      const auto found = std::ranges::find(
+          own, commitment_of(form), [](const auto& one) { return one.second.consent.evidence; });
+      if (found == own.end() || services.store.has(kRepeatedPolicies, found->first)) continue;
+      EnrolledPolicy row = first;
+      row.person = added;
+      row.guardian = guardian;
+      changes.put(kEnrolledPolicies, repeated, first);
+      changes.put(kEnrolledPolicies, found->first, row);
+      put_repetition(services, {repeated, first.person}, {found->first, added}, changes);
+      put_forms(changes, {{}, {form}, {}, {}});
+      ++out;
+    }
   }
   if (out > 0) services.store.commit(std::move(changes));
   return out;
@@ -110,6 +119,8 @@ Result<api::EnrolmentRequest> read_repetition(const ApiCall& call, const PolicyI
   }
   if (row->age) own.row.age = row->age;
   own.repeats = NumberedPolicy{id, row->person};
+  out.forms.forms.front() = repetition_form(services, *own.repeats, number, own.row.guardian);
+  out.content.lines.front().evidence = commitment_of(out.forms.forms.front());
   TRY(own.manual_review, services.store.get(kHeldPolicies, id));
   return out;
 }

@@ -6,7 +6,7 @@
 #include "core/normalized_text.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/person_number.h"
-#include "formats/input/placeholders.h"
+#include "formats/input/lists/family_number.h"
 #include "formats/input/table_words.h"
 #include "node/insurance/pricing/texts.h"
 
@@ -148,6 +148,16 @@ void look_for_other_care(input::TableNotes& notes, const input::SheetRow& row, b
                            "--rows ignore={} or --columns ignore=" + input::column_letters(i));
     }
   }
+}
+
+/// What exports write for a value that they do not have. Requires: a normalized text.
+bool is_placeholder(std::string_view text) {
+  constexpr std::array<std::string_view, 17> kWords = {
+      "无", "暂无", "空",     "不详", "未知", "缺失", "新生儿", "无名氏", "—",
+      "——", "NULL", "(NULL)", "NONE", "NA",   "NAN",  "N/A",    "\\N"};
+  const bool is_one_digit = text.size() > 8 && text.find_first_not_of(text[0]) == text.npos;
+  return text.find_first_not_of("-/?.") == text.npos || text.starts_with("#N") || is_one_digit ||
+         std::ranges::count(kWords, text) > 0;
 }
 
 /// The amount without its minus or the parentheses of accounting; nullopt if it has neither.
@@ -364,7 +374,7 @@ Result<Bill> BillColumns::read_person(const input::SheetRow& row,
     return in_column(person, "a spreadsheet program rounded the number; export the column as text");
   }
   Bill out = bill_of_person(number, options.person_id_systems);
-  if (input::is_placeholder(out.person)) return in_column(person, "it is empty, or names nobody");
+  if (is_placeholder(out.person)) return in_column(person, "it is empty, or names nobody");
   if (number.size() > kSpreadsheetDigits + 1 &&
       number.find_first_not_of("0123456789") == number.npos) {
     ++long_numbers_;
@@ -379,9 +389,8 @@ Result<Bill> BillColumns::read_person(const input::SheetRow& row,
   if (out.class_name.size() > contracts::kNameBytesMax) {
     return in_column(premium_class, "it is too long");
   }
-  if (const std::string text = normalized(cell(row, family)); input::names_family(text)) {
-    out.family = std::hash<std::string>()(text);
-  }
+  TRY(const std::string relatives, input::family_number(cell(row, family)));
+  if (!relatives.empty()) out.family = std::hash<std::string>()(relatives);
   if (cell(row, birth).empty()) return out;
   TRY(const std::int32_t born,
       fhir::with_place("birth", input::read_day(cell(row, birth), options.utc_offset_minutes)));

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "contracts/operations.h"
 #include "contracts/policies/policies.h"
 #include "crypto/hash.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -43,29 +42,6 @@ void put_repetition(const Services& services, const NumberedPolicy& old,
   for (const std::string& number : {old.number, added.number})
     changes.put(kJoinedNumbers,
                 {joined_number_key(services, question_about_number(number)), added.policy}, {});
-}
-
-bool is_signed_by_officer(const Services& services, const contracts::PolicyState& policy) {
-  const auto is_officers = [&](const ledger::Cosignature& one) {
-    const auto signer = member_of_key(services.state(), one.key);
-    const auto employer =
-        signer ? contracts::find_institution(services.state(), signer->institution) : std::nullopt;
-    return one.capacity == ledger::Capacity::attestor && employer &&
-           employer->is(ledger::InstitutionKind::medical_insurance) &&
-           signer->member.kind == ledger::MemberKind::person;
-  };
-  bool out = false;
-  const auto look = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
-    const auto enrolment = contracts::content_of<contracts::PoliciesEnrol>(operation);
-    out = enrolment && enrolment->lines.size() == 1 &&
-          enrolment->lines.front().evidence == policy.consent.evidence &&
-          std::ranges::any_of(operation.cosignatures, is_officers);
-    return out;
-  };
-  find_entry(services.chain,
-             {ledger::LogKind::consents_of_subject, contracts::subject_log_id(policy.subject)},
-             contracts::PoliciesEnrol::kKind, look, policy.enrolled_at, policy.enrolled_at + 1);
-  return out;
 }
 
 Result<PolicyId> original_policy(const Services& services, const PolicyId& policy) {

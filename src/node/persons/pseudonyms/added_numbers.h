@@ -2,7 +2,6 @@
 /// (docs/spec/policies.md). A policy is repeated under the new number, and both stay in force.
 #pragma once
 
-#include "contracts/policies/state.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/store/local_store.h"
 #include "node/runtime/store/tables.h"
@@ -24,9 +23,6 @@ inline constexpr std::string_view kRepeatsMark = "repeats policy ";
 inline std::string repetition_reference(const PolicyId& old) {
   return std::string(kRepeatsMark) + old.hex();
 }
-
-/// Whether a bureau's officer signed an enrolment of only this policy, as for each added number.
-bool is_signed_by_officer(const Services& services, const contracts::PolicyState& policy);
 
 /// The policy that it repeats, or else itself.
 Result<PolicyId> original_policy(const Services& services, const PolicyId& policy);

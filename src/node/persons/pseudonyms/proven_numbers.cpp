@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/operations.h"
 #include "contracts/policies/policies.h"
 #include "crypto/sealed_box.h"
 #include "node/persons/pseudonyms/added_numbers.h"
@@ -25,6 +26,30 @@ Result<ProvenPolicy> policy_of_form(const Services& services, const InstitutionI
       return ProvenPolicy{id, *policy, person.lasting(insurer)};
   }
   return Error{Errc::not_found, {}};
+}
+
+/// The insurer writes the form itself, but cannot sign for a bureau's officer.
+bool is_signed_by_officer(const Services& services, const contracts::PolicyState& policy) {
+  const auto is_officers = [&](const ledger::Cosignature& one) {
+    const auto signer = member_of_key(services.state(), one.key);
+    const auto employer =
+        signer ? contracts::find_institution(services.state(), signer->institution) : std::nullopt;
+    return one.capacity == ledger::Capacity::attestor && employer &&
+           employer->is(ledger::InstitutionKind::medical_insurance) &&
+           signer->member.kind == ledger::MemberKind::person;
+  };
+  bool out = false;
+  const auto look = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    const auto enrolment = contracts::content_of<contracts::PoliciesEnrol>(operation);
+    out = enrolment && enrolment->lines.size() == 1 &&
+          enrolment->lines.front().evidence == policy.consent.evidence &&
+          std::ranges::any_of(operation.cosignatures, is_officers);
+    return out;
+  };
+  find_entry(services.chain,
+             {ledger::LogKind::consents_of_subject, contracts::subject_log_id(policy.subject)},
+             contracts::PoliciesEnrol::kKind, look, policy.enrolled_at, policy.enrolled_at + 1);
+  return out;
 }
 
 Result<void> add_proven_subjects(const Services& services, const InstitutionId& insurer,

@@ -17,6 +17,8 @@
 namespace baolian::node::invoices {
 namespace {
 
+constexpr std::size_t kInvoiceDigitsMax = 22;
+
 /// Empty unless the Bundle names exactly one.
 std::string only_organization(std::string_view file) {
   std::vector<std::string> names;
@@ -115,12 +117,18 @@ Result<TypedBill> read_typed_bill(const Services& services, const std::string& p
   return out;
 }
 
-std::vector<std::pair<std::string, std::string>> divisions_of(const contracts::Invoice& invoice) {
-  const std::string digits = normalized(invoice.code) + normalized(invoice.number);
-  std::vector<std::pair<std::string, std::string>> out;
-  for (std::size_t at = 0; at < digits.size(); ++at) {
-    if (is_public_invoice(digits.substr(0, at), digits.substr(at)))
-      out.emplace_back(digits.substr(0, at), digits.substr(at));
+std::set<std::pair<std::string, std::string>> divisions_of(const contracts::Invoice& invoice) {
+  const std::string code = normalized(invoice.code);
+  std::string number = normalized(invoice.number);
+  number.erase(0, number.find_first_not_of('0'));
+  std::set<std::pair<std::string, std::string>> out;
+  for (; code.size() + number.size() <= kInvoiceDigitsMax; number.insert(0, 1, '0')) {
+    if (!is_public_invoice(code, number)) continue;
+    const std::string digits = code + number;
+    for (std::size_t at = 0; at < digits.size(); ++at) {
+      if (is_public_invoice(digits.substr(0, at), digits.substr(at)))
+        out.emplace(digits.substr(0, at), digits.substr(at));
+    }
   }
   return out;
 }

@@ -1,6 +1,7 @@
 /// Reads the scans and the typed bill of a submission.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -26,9 +27,10 @@ struct TypedBill {
 Result<TypedBill> read_typed_bill(const Services& services, const std::string& person,
                                   std::string_view file);
 
-/// Code and number of each public invoice that has these digits, wherever its code ends.
+/// Code and number of each public invoice that has these digits, wherever its code ends, and with
+/// any count of zeros before its number.
 /// Requires: an invoice of read_typed_bill().
-std::vector<std::pair<std::string, std::string>> divisions_of(const contracts::Invoice& invoice);
+std::set<std::pair<std::string, std::string>> divisions_of(const contracts::Invoice& invoice);
 
 /// The bill as the office reports it. Its source record gets the hospital, the reference of the
 /// check and the scans.

@@ -132,11 +132,14 @@ Error reported_invoice_error() {
 Result<void> check_invoices_are_free(const Services& services, const contracts::ClaimPayload& bill,
                                      const EncounterId& own) {
   const ledger::StateReader& state = services.state();
+  std::set<std::pair<std::string, std::string>> seen;
   for (const contracts::Invoice& invoice : bill.invoices) {
     std::set<EncounterId> holders;
     std::vector<InvoiceTag> tags;
-    for (const auto& [code, number] : divisions_of(invoice))
+    for (const auto& [code, number] : divisions_of(invoice)) {
+      if (!seen.emplace(code, number).second) return reported_invoice_error();
       tags.append_range(reported_invoices(services, code, number));
+    }
     for (const InvoiceTag& tag : tags) {
       for (const auto& one : contracts::invoices_of_tag(state, tag)) {
         const auto stay = contracts::find_encounter(state, one.invoice.encounter);
@@ -268,7 +271,8 @@ Result<InvoiceTaken> InvoiceOffice::take_part(const InstitutionId& from,
   Submission row = stored.value_or(Submission{.status = {part.id, from, services_.clock()},
                                               .person = vault::normalize_person_id(part.person),
                                               .office = services_.self});
-  if (row.status.sender != from || part.parts > kSubmissionPartsMax || part.index >= part.parts) {
+  if (part.id.is_zero() || row.status.sender != from || part.parts > kSubmissionPartsMax ||
+      part.index >= part.parts) {
     return fail(Errc::bad_message, "this is no part of a submission of that sender");
   }
   TRY(const bool has_room, has_room_for(services_, from));

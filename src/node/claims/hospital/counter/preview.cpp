@@ -14,7 +14,6 @@
 #include "node/claims/common/case_file.h"
 #include "node/claims/common/deaths.h"
 #include "node/claims/common/judged_days.h"
-#include "node/claims/common/reported_numbers.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
 #include "node/claims/years/held_years.h"
@@ -48,12 +47,7 @@ PreviewQuestion3 with_conditions(PreviewQuestion question, const contracts::Prod
   out.facts = contracts::known_facts(bill, 0);
   std::erase_if(out.facts, [&](const auto& one) { return !named.contains(one.fact); });
   // These terms make the order within a day count.
-  if (!has_terms || bill.invoices.empty()) return out;
-  out.order = contracts::order_of(bill, out.question.corrects);
-  // A draft has no real invoice number yet, and comes last among bills of its time.
-  const contracts::Invoice& first = bill.invoices.front();
-  if (first.code.empty() && !is_digital_invoice(first.code, first.number))
-    out.order->invoice_code += '~';
+  if (has_terms) out.order = contracts::order_of(bill, out.question.corrects);
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include "node/claims/hospital/discharges/prepared_report.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/staff_log.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/store/restores.h"
@@ -215,6 +216,13 @@ Result<bool> DischargeReporter::drop_uncovered(const fhir::Discharge& discharge,
                                                const Source& source, Open& out) const {
   if (source.inbound == nullptr) return false;
   TRY(const VisitCover cover, visit_cover(discharge.payload, place));
+  // The answer tells whether the person is insured, and no report shows who asked.
+  if (is_not_covered(cover)) {
+    TRY(services_.staff_log.add_looks(
+        {services_.clock(), source.request.member, "discharge not covered", {}, {}, {}},
+        services_.pseudonyms.today(),
+        {vault::normalize_person_id(discharge.payload.person.value)}));
+  }
   // The clerk can take the consent while the draft waits.
   const bool is_draft = source.request.options.route == BillRoute::draft;
   if (cover == VisitCover::reported || (is_draft && cover == VisitCover::consent_missing))
@@ -222,13 +230,6 @@ Result<bool> DischargeReporter::drop_uncovered(const fhir::Discharge& discharge,
   // The state may lack a consent, or the first report of this visit.
   out.awaits_cover = cover == VisitCover::unknown || source.only_enters || !source.request.network;
   if (out.awaits_cover) return false;
-  // The answer tells whether the person is insured, and no report shows who asked.
-  TRY(services_.staff_log.add({services_.clock(),
-                               source.request.member,
-                               "discharge not covered",
-                               vault::normalize_person_id(discharge.payload.person.value),
-                               {},
-                               {}}));
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
   TRY(StayInbox inbox, stay_inbox(services_, stay));
   const bool had_entries = !inbox.entries.empty();

@@ -61,6 +61,15 @@ Result<OtherClaim> read_other_claim(const Services& services, const ClaimOfStay&
   return out;
 }
 
+std::vector<claims::CopySign> signs_between(const OwnBill& own, const contracts::ClaimState& other,
+                                            const ComparedBill& bill) {
+  std::vector<claims::CopySign> out = claims::signs_of_copy(own.outline, bill.outline);
+  if (claims::share_total_and_day(own.outline, own.sum, bill.outline, bill.sum,
+                                  other.subject != own.claim.claim.subject))
+    out.push_back(claims::CopySign::total_and_day);
+  return out;
+}
+
 /// The stays with a common day tag, and those with a claim under a policy of the person. A person
 /// can have hundreds of visits, so those are left out whose outline shows no sign of a copy.
 Result<std::set<EncounterId>> stays_of_person(const Services& services, const OwnBill& own) {
@@ -72,7 +81,7 @@ Result<std::set<EncounterId>> stays_of_person(const Services& services, const Ow
     if (!claim) continue;
     TRY(const auto compared, services.store.get(kComparedBills, id));
     if (!compared || compared->bill_version != claim->payload.version ||
-        !claims::signs_of_copy(own.outline, compared->outline).empty())
+        !signs_between(own, *claim, *compared).empty())
       out.insert(claim->encounter);
   }
   out.erase(own.claim.claim.encounter);
@@ -148,10 +157,7 @@ std::optional<SimilarBill> similar_bill(const Services& services, const OwnBill&
     if (!one.compared) continue;
     has_outline = true;
     const claims::BillOutline& outline = one.compared->outline;
-    std::vector<claims::CopySign> signs = claims::signs_of_copy(own.outline, outline);
-    if (claims::share_total_and_day(own.outline, own.sum, outline, one.compared->sum,
-                                    one.claim.claim.subject != own.claim.claim.subject))
-      signs.push_back(claims::CopySign::total_and_day);
+    std::vector<claims::CopySign> signs = signs_between(own, one.claim.claim, *one.compared);
     if (signs.empty() || (out && out->counts)) continue;
     out = SimilarBill{one.claim.id, std::move(signs), claims::common_days(own.outline, outline),
                       !one.compared->is_duplicate || has_paid(services, one.claim)};
