@@ -8,7 +8,7 @@ import sys
 from datetime import date
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from insurance.policy_life import ADJUSTER, CLERK, HOSPITAL, INSURER, NUMBERS, OFFICER, TERMS, Scene, product
+from insurance.policy_life import ADJUSTER, CLERK, HOSPITAL, INSURER, NUMBERS, OFFICER, REGISTRAR, TERMS, Scene, product
 from support import local_rows, network
 from support.network import bundles, check
 from support.settlement_network import City, bill, calendar
@@ -174,11 +174,11 @@ def lost_rows(scene: Scene, terms: str, relatives: list[str], stranger: str, add
     scene.city.wait("an adjuster's turn", lambda: scene.city.claim(INSURER, claim).get("state") == "in_review")
     scene.policy("enrol", "--person-file", scene.file(*relatives), "--product", terms, *YEAR, "--family", "F-2", "--skip-enrolled")
     decided(scene, report(scene, stay(relatives[1], "2027-07-05", "500", "0")), 50000)
-    strangers = scene.policy("add-number", "--person-file", scene.file(relatives[0]), "--new-file", scene.file(stranger), "--output", scene.net.root / "no.json", fine=(2, 3))
+    strangers = scene.policy("add-number", "--person-file", scene.file(relatives[0]), "--new-file", scene.file(stranger), "--output", scene.net.root / "no.json", fine=(1,))
     check("its own policy" in strangers["message"], f"equal terms do not make one person: {strangers}")
-    scene.policy("enrol", "--person", NEWBORN, "--product", own, *YEAR, "--guardian", guardian, "--skip-enrolled")
-    scene.policy("enrol", "--person", CERTIFICATE, "--product", own, *YEAR, "--guardian", guardian, "--birth", "2027-01-01", "--skip-enrolled")
-    other = scene.policy("add-number", "--person-file", scene.file(insured), "--new-file", scene.file(NEWBORN), "--output", scene.net.root / "no.json", fine=(2, 3))
+    lines = [{"person": {"value": one}, "from": "2027-01-01", "to": "2027-12-20", "birth": "2027-01-01", "guardian": guardian} for one in (CERTIFICATE, NEWBORN)]
+    scene.city.ask(REGISTRAR, "/v1/policies", {"product": own, "lines": lines, "skip_enrolled": True, **TERMS})
+    other = scene.policy("add-number", "--person-file", scene.file(insured), "--new-file", scene.file(NEWBORN), "--output", scene.net.root / "no.json", fine=(1,))
     check("its own policy" in other["message"], f"the officer has signed another pair: {other}")
     again = scene.policy("add-number", "--person-file", scene.file(CERTIFICATE), "--new-file", scene.file(NEWBORN), "--output", scene.net.root / "no.json")
     check(again == {"restored": 1}, f"the numbers are joined again: {again}")
