@@ -88,6 +88,8 @@ class Insured:
         out = bill(f"S{self.numbers.setdefault(name, next(NUMBERS))}", self.number, step)
         if kind == "outpatient":
             bundles.resources(out, "Encounter")[0]["extension"][-1]["valueCode"] = kind
+            hour = {"earlier": "08", "": "09", "again": "10"}[name[6:]]
+            bundles.resources(out, "Encounter")[0]["period"] = {"start": f"{last}T{hour}:00:00+08:00", "end": f"{last}T{hour}:30:00+08:00"}
         return with_facts(out, **facts)
 
     def report(self, name: str, items: int | list[tuple[str, str, int]], public: int, pays: str | None, kind: str = "inpatient_discharge",
@@ -249,7 +251,6 @@ def visits(one: Insured) -> None:
 
 
 def visit_takes_place_of_later_one(one: Insured) -> None:
-    one.numbers["02-03 earlier"] = next(NUMBERS)
     one.report("02-03", 250, 0, "120", "outpatient")
     one.city.confirm(CLERK, f"/v1/stays/{one.stays['02-03']['stay']}/leave", {"paid_fen": 13_000})
     one.report("02-03 earlier", 300, 0, "40", "outpatient")  # 160, less the 120 that are no longer due
