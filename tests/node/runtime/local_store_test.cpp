@@ -124,6 +124,17 @@ TEST_CASE("local store: tables with numbers above 255 keep their rows apart", "[
   }
 }
 
+TEST_CASE("local store: a scan can have more rows than a process has guarded memory", "[node]") {
+  constexpr std::uint64_t kRows = 40'000;
+  const Table<std::pair<ClaimId, TimeMs>, std::string> table(511, "test", TableClass::work);
+  const Data data;
+  const auto store = data.open();
+  Changes changes;
+  for (std::uint64_t i = 0; i < kRows; ++i) changes.put(table, {ClaimId(), TimeMs{i}}, "row");
+  store->commit(std::move(changes));
+  CHECK(store->scan_of(table, ClaimId())->size() == kRows);
+}
+
 TEST_CASE("local store: a row cannot take the place of another one", "[node]") {
   const Data data;
   const auto store = data.open();

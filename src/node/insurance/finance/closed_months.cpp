@@ -10,9 +10,7 @@
 namespace baolian::node::finance {
 namespace {
 
-/// More decrypted rows would need new guarded memory, which is slow.
-constexpr std::size_t kRowsAtOnce = 128;
-constexpr std::size_t kClaimsAtOnce = 1'000;
+constexpr std::size_t kRowsAtOnce = 1'000;
 
 /// Ascending. The journal adds the ids of stays if the institution is also a hospital.
 Result<std::vector<ClaimId>> claims_to_close(const Services& services, std::uint32_t month) {
@@ -67,9 +65,9 @@ class Closing {
     services_.store.commit_later(std::exchange(changes_, {}));
     TRY(const std::vector<ClaimId> ids, claims_to_close(services_, month_));
     const pricing::Workers workers{std::min(std::thread::hardware_concurrency(), 4U)};
-    for (std::size_t first = 0; first < ids.size(); first += kClaimsAtOnce) {
+    for (std::size_t first = 0; first < ids.size(); first += kRowsAtOnce) {
       TRY(step("claims", first, ids.size()));
-      std::vector<Result<void>> added(std::min(kClaimsAtOnce, ids.size() - first), ok());
+      std::vector<Result<void>> added(std::min(kRowsAtOnce, ids.size() - first), ok());
       workers.for_each(added.size(),
                        [&](std::size_t i, unsigned) { added[i] = add(ids[first + i]); });
       for (Result<void>& one : added) TRY(std::move(one));

@@ -271,8 +271,7 @@ Result<InvoiceTaken> InvoiceOffice::take_part(const InstitutionId& from,
   Submission row = stored.value_or(Submission{.status = {part.id, from, services_.clock()},
                                               .person = vault::normalize_person_id(part.person),
                                               .office = services_.self});
-  if (part.id.is_zero() || row.status.sender != from || part.parts > kSubmissionPartsMax ||
-      part.index >= part.parts) {
+  if (row.status.sender != from || part.parts > kSubmissionPartsMax || part.index >= part.parts) {
     return fail(Errc::bad_message, "this is no part of a submission of that sender");
   }
   TRY(const bool has_room, has_room_for(services_, from));

@@ -116,23 +116,14 @@ Error LocalStore::unreadable(TableNumber table, const Error& why) const {
 Result<std::optional<crypto::Secret>> LocalStore::read(const Bytes& row_key) const {
   TRY(const std::optional<Bytes> value, rows_->read(row_key));
   if (!value) return std::optional<crypto::Secret>();
-  Result<crypto::Secret> plain = decrypt_row(key_, row_key, *value);
-  if (!plain) return unreadable(table_of(row_key), plain.error());
-  return std::optional(*std::move(plain));
+  TRY(crypto::Secret plain, decrypted(row_key, *value));
+  return std::optional(std::move(plain));
 }
 
-Result<std::vector<LocalStore::Opened>> LocalStore::read_range(const Bytes& prefix,
-                                                               const Bytes& from,
-                                                               std::size_t limit) const {
-  TRY(const std::vector<ledger::KeyValue> rows, rows_->scan({prefix, from, {}}, limit));
-  std::vector<Opened> out;
-  out.reserve(rows.size());
-  for (const ledger::KeyValue& row : rows) {
-    Result<crypto::Secret> plain = decrypt_row(key_, row.key, row.value);
-    if (!plain) return unreadable(table_of(row.key), plain.error());
-    out.push_back({row.key, *std::move(plain)});
-  }
-  return out;
+Result<crypto::Secret> LocalStore::decrypted(BytesView row_key, BytesView value) const {
+  Result<crypto::Secret> plain = decrypt_row(key_, row_key, value);
+  if (!plain) return unreadable(table_of(row_key), plain.error());
+  return plain;
 }
 
 }  // namespace baolian::node

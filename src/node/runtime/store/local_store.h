@@ -295,10 +295,6 @@ class LocalStore {
   const ledger::RowStore& rows() const { return *rows_; }
 
  private:
-  struct Opened {
-    Bytes key;
-    crypto::Secret plain;
-  };
   LocalStore(std::unique_ptr<ledger::RowStore> rows, vault::StorageKeys key)
       : rows_(std::move(rows)), key_(std::move(key)) {}
 
@@ -313,8 +309,7 @@ class LocalStore {
   std::vector<ledger::RowStore::Change> encrypted(Changes changes) const;
   Error unreadable(TableNumber table, const Error& why) const;
   Result<std::optional<crypto::Secret>> read(const Bytes& row_key) const;
-  Result<std::vector<Opened>> read_range(const Bytes& prefix, const Bytes& from,
-                                         std::size_t limit) const;
+  Result<crypto::Secret> decrypted(BytesView row_key, BytesView value) const;
   template <typename Value>
   static Result<Value> value_of(BytesView plain) {
     if constexpr (std::same_as<Value, std::string>) {
@@ -328,11 +323,13 @@ class LocalStore {
   template <typename Key, typename Value>
   Result<std::vector<Row<Key, Value>>> typed(const Bytes& prefix, const Bytes& from,
                                              std::size_t limit) const {
-    TRY(const std::vector<Opened> opened, read_range(prefix, from, limit));
+    TRY(const std::vector<ledger::KeyValue> rows, rows_->scan({prefix, from, {}}, limit));
     std::vector<Row<Key, Value>> out;
-    for (const Opened& one : opened) {
+    for (const ledger::KeyValue& one : rows) {
+      // One at a time: a process can have only some thousand blocks of guarded memory.
+      TRY(const crypto::Secret plain, decrypted(one.key, one.value));
       BytesView key = without_table(one.key);
-      Result<Value> value = value_of<Value>(one.plain.view());
+      Result<Value> value = value_of<Value>(plain.view());
       if (!value) return unreadable(table_of(one.key), value.error());
       out.push_back({take_key<Key>(key), *std::move(value)});
     }

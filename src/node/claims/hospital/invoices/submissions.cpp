@@ -81,14 +81,9 @@ void erase_submission(const Services& services, Submission& row, Changes& change
 }
 
 Result<bool> has_room_for(const Services& services, const InstitutionId& sender) {
-  constexpr std::size_t kAtOnce = 128;  // each decrypted row takes guarded memory
+  TRY(const auto rows, services.store.scan_of(kUndecidedParts, sender));
   std::uint64_t parts = 0;
-  for (std::pair after(sender, Hash()); after.first == sender;) {
-    TRY(const auto rows, services.store.scan(kUndecidedParts, after, kAtOnce));
-    for (const auto& one : rows) parts += one.key.first == sender ? one.value : 0;
-    if (rows.size() < kAtOnce) break;
-    after = rows.back().key;
-  }
+  for (const auto& one : rows) parts += one.value;
   return parts < kUndecidedPartsMax;
 }
 
