@@ -85,7 +85,7 @@ def write_statement(net: network.Network, file: pathlib.Path) -> None:
 
 def bench(make: Callable[..., network.Network], options: argparse.Namespace) -> None:
     network.NODES[:] = [one.split(":")[0] for one in INSTITUTIONS]
-    net = make(institutions=INSTITUTIONS)
+    net = make(institutions=INSTITUTIONS, parameters=[f"pseudonyms_a_day={max(20_000, 2 * options.claims)}"])
     clock = shifted_clock.install(net.programs, net.root)
     net.start()
     today = network.bundles.today()
