@@ -1,5 +1,6 @@
-/// For many_claims.py: gives a stopped insurer's node many claims by copying the rows of those that
-/// it has, each with new ids. The blocks have no operations, so the chain cannot be audited.
+/// For many_claims.py and month_end.py: gives a stopped insurer's node many claims by copying the
+/// rows of those that it has, each with new ids. The blocks have no operations, so the chain cannot
+/// be audited.
 /// Usage: baolian_copy_claims NODE.toml CLAIMS
 #include <algorithm>
 #include <cstdio>
@@ -7,11 +8,15 @@
 #include <cstring>
 #include <fstream>
 
+#include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "contracts/execute.h"
+#include "contracts/products/figures.h"
 #include "contracts/records/state.h"
 #include "core/file.h"
+#include "crypto/pedersen.h"
 #include "ledger/storage/write_behind.h"
+#include "node/claims/insurer/payments/bank_journal.h"
 #include "node/claims/insurer/payments/payment_outbox.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/genesis_file.h"
@@ -97,7 +102,7 @@ void add_state(const Original& original, std::uint64_t number, ledger::ExecutedB
 
 /// The copies share the original's amounts and their openings. Their files are empty.
 void add_local(const Original& original, std::uint64_t number, node::PaymentOrder order,
-               const std::string& data, node::Changes& changes) {
+               const std::string& data, const node::LocalStore& local, node::Changes& changes) {
   order.claim = copy_of(original.id, number);
   changes.put(node::kPersons, id_cast<Hash>(order.claim), "999999198504040046");
   const std::string record = copy_of(original.claim.payload.record, number).hex();
@@ -110,6 +115,9 @@ void add_local(const Original& original, std::uint64_t number, node::PaymentOrde
   changes.put(node::kDecisions, content, kept);
   changes.put(node::kDecisionsByCommitment, {copy_of(original.decision, number), content}, {});
   const Hash decision = order.instruction.decision = node::decision_id(order.claim, 1);
+  order.answer->reference += "-" + std::to_string(number);
+  node::book(local, node::payment_entry(order, node::JournalAccount::test_bank, order.ordered_at),
+             changes);
   order.ordered_at.value -= number + 1;
   changes.put(node::kPostedPayments, decision, order);
   changes.put(node::kPaymentsByTime, {node::newest_first(order.ordered_at), decision}, {});
@@ -147,6 +155,12 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
     return fail(Errc::bad_argument, "the node needs one paid claim and one in review");
   }
   if (originals[0].id == payments[0].value.claim) std::swap(originals[0], originals[1]);
+  const contracts::ClaimState& paid = originals[1].claim;
+  const std::uint32_t day = contracts::civil_day(paid.filed_at, genesis.utc_offset_minutes);
+  const Bytes payouts_key =
+      keys::product_payouts(paid.product, static_cast<std::uint16_t>(contracts::civil_month(day)));
+  auto payouts = *ledger::read_as<contracts::ProductPayouts>(chain->state(), payouts_key);
+  const GroupElement one_payout = payouts.sum;
   for (std::uint64_t number = 0; number < count;) {
     ledger::ExecutedBlock block;
     block.height = chain->height().next();
@@ -155,8 +169,10 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
     for (const std::uint64_t end = std::min(count, number + kBlockClaims); number < end; ++number) {
       const Original& original = originals[number % kOneCaseIn == 0 ? 0 : 1];
       add_state(original, number, block);
-      add_local(original, number, payments[0].value, data, changes);
+      add_local(original, number, payments[0].value, data, *local, changes);
+      if (!original.decision.is_zero()) payouts.sum = *crypto::add(payouts.sum, one_payout);
     }
+    block.writes[payouts_key] = encode(payouts);
     local->commit(std::move(changes));
     certify(*chain, chain->append(std::move(block)), own.consensus());
     chain->flush();

@@ -100,14 +100,19 @@ def measure(net: network.Network) -> None:
     start(net, "start after kill -9")
 
 
-def bench(make: Callable[..., network.Network], programs: argparse.Namespace) -> None:
+def stopped_network(make: Callable[..., network.Network], copies: int) -> network.Network:
     network.NODES[:] = [one.split(":")[0] for one in INSTITUTIONS]
     net = make(institutions=INSTITUTIONS)
     net.start()
     make_originals(net)
     net.stop()
-    copier = pathlib.Path(programs.node).with_name("baolian_copy_claims")
-    subprocess.run([copier, net.directory / "nodes" / INSURER / "node.toml", str(CLAIMS)], check=True)
+    copier = pathlib.Path(net.programs.node).with_name("baolian_copy_claims")
+    subprocess.run([copier, net.directory / "nodes" / INSURER / "node.toml", str(copies)], check=True)
+    return net
+
+
+def bench(make: Callable[..., network.Network], programs: argparse.Namespace) -> None:
+    net = stopped_network(make, CLAIMS)
     if programs.lists:
         start(net, "start that builds the indexes")
         measure_dashboard(net)
