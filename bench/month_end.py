@@ -17,7 +17,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests" / "
 from many_claims import ADJUSTER, INSURER, start, stopped_network  # noqa: E402
 from support import network, shifted_clock  # noqa: E402
 
-PAYOUT_FEN = 420000
+PAYOUT_FEN = 420000  # of the claim that make_originals() pays
 
 
 def wait_until_idle(net: network.Network) -> None:
