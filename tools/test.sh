@@ -3,8 +3,8 @@
 #
 #   tools/test.sh          consensus, contracts and claims, seeds of the simulator, lint, and the main stories on real nodes.
 #                          It reuses the build of tools/demo.sh; BAOLIAN_PRESET=ci takes the release build
-#   tools/test.sh --rest   the other unit and end-to-end tests, and clang-tidy, on the release build
-#   tools/test.sh --full   both on the release build, then the package, the benchmarks and the sanitizers
+#   tools/test.sh --rest   the other unit tests, clang-tidy, and some end-to-end tests of each subject, on the release build
+#   tools/test.sh --full   all tests on the release build, with console, package and benchmarks; then the sanitizers
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

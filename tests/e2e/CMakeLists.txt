@@ -179,7 +179,7 @@ endforeach()
 foreach(part rates workloads)
   add_test(NAME e2e_bench_${part}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/runtime/bench.py --bench $<TARGET_FILE:baolian-bench> --part ${part})
-  set_tests_properties(e2e_bench_${part} PROPERTIES LABELS "e2e;full" TIMEOUT 900 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  set_tests_properties(e2e_bench_${part} PROPERTIES LABELS e2e TIMEOUT 900 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 endforeach()
 set_tests_properties(e2e_bench_rates PROPERTIES RUN_SERIAL TRUE)
 # The longest begin first, so that no processor waits for one of them at the end.
@@ -187,3 +187,14 @@ set_tests_properties(e2e_bench_workloads PROPERTIES COST 200)
 set_tests_properties(e2e_record_access e2e_silent_hospital e2e_offline_hospital e2e_audit e2e_letters e2e_join
   e2e_expired_letter e2e_consortium e2e_claims_paid e2e_backup e2e_governance e2e_governance_raft
   e2e_monitoring e2e_monitoring_raft e2e_emergency e2e_interface e2e_payouts_upgrade PROPERTIES COST 100)
+
+# CI runs the main stories of tools/test.sh, and these: a network of each release, and some tests of each subject.
+# With all others, it would pass its limit on a slow machine that compiles everything.
+set(in_ci release_golden_90ad32a_raft release_golden_91201db_raft release_golden_version3_pbft release_golden_version4_pbft
+  release_dbe27630 migration format_4 founding join backup monitoring_raft kill_all kill_leader
+  bad_input real_bills national_interface user_files tutorial visits invoices region_office policy_import month_end
+  record_access access_logs attestation destruction flags reference command_line openapi console_site)
+list(TRANSFORM in_ci PREPEND e2e_)
+get_property(others DIRECTORY PROPERTY TESTS)
+list(REMOVE_ITEM others ${in_ci})
+set_property(TEST ${others} APPEND PROPERTY LABELS full)

@@ -11,6 +11,6 @@ add_test(NAME e2e_consortium COMMAND ${CMAKE_SOURCE_DIR}/tools/consortium.sh --p
 set_tests_properties(e2e_package_build PROPERTIES FIXTURES_SETUP package)
 set_tests_properties(e2e_package_manuals e2e_package_install e2e_consortium PROPERTIES FIXTURES_REQUIRED package)
 set_tests_properties(e2e_package_build e2e_package_manuals e2e_package_install e2e_package_clone e2e_consortium
-  PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+  PROPERTIES LABELS e2e TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 # Like the longest of the others, these begin first.
 set_tests_properties(e2e_package_build e2e_package_install PROPERTIES COST 100)

@@ -6,9 +6,6 @@ function(baolian_release place release consensus)
   baolian_e2e(${name} SCRIPT consortium/release
     ARGUMENTS --release ${release} --consensus ${consensus} --shared ${is_shared} ${ARGN})
   set_tests_properties(e2e_${name} PROPERTIES COST 100 RESOURCE_LOCK stored_${release}_${consensus})
-  if(is_shared)  # a golden network has the same protocol version
-    set_tests_properties(e2e_${name} PROPERTIES LABELS "e2e;full")
-  endif()
 endfunction()
 
 baolian_release(golden 90ad32a pbft --kills 1)

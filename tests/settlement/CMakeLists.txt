@@ -24,4 +24,4 @@ set_tests_properties(settlement_engine settlement_years
                      payouts_cases payouts_histories payouts_receipts payouts_orders payouts_terms payouts_terms_orders
                      e2e_payouts_cases e2e_payouts_orders e2e_payouts_region
                      PROPERTIES LABELS script TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-set_tests_properties(e2e_payouts_cases e2e_payouts_orders e2e_payouts_region PROPERTIES LABELS e2e COST 100)
+set_tests_properties(e2e_payouts_cases e2e_payouts_orders e2e_payouts_region PROPERTIES LABELS "e2e;full" COST 100)

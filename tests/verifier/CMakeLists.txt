@@ -9,7 +9,7 @@ function(baolian_verifier_test name)
     set_tests_properties(verifier_${name} PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped")
   endif()
   # One after the other, each with a processor of its own: the longest end-to-end tests mostly wait meanwhile.
-  set_tests_properties(verifier_${name} PROPERTIES LABELS script TIMEOUT 900 COST 300 RESOURCE_LOCK verifier)
+  set_tests_properties(verifier_${name} PROPERTIES LABELS "script;full" TIMEOUT 900 COST 300 RESOURCE_LOCK verifier)
 endfunction()
 
 baolian_verifier_test(document --document ${CMAKE_SOURCE_DIR}/docs/spec/formats.md)
@@ -17,3 +17,4 @@ foreach(folder v1/network v1/evidence v1/evidence-raft v2/contracts v2/evidence 
   string(REPLACE "/" "_" name ${folder})
   baolian_verifier_test(${name} ${CMAKE_SOURCE_DIR}/tests/golden/${folder})
 endforeach()
+set_tests_properties(verifier_v1_evidence verifier_v4_network PROPERTIES LABELS script)  # CI runs these
