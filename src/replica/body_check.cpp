@@ -1,4 +1,7 @@
+#include <algorithm>
+
 #include "contracts/parameters.h"
+#include "contracts/records/operations.h"
 #include "ledger/transaction.h"
 #include "replica/ports.h"
 
@@ -36,6 +39,9 @@ Result<CheckedTransaction> check_body(const TxHash& hash, SharedBytes bytes, con
   out.set_weight(epoch, contracts::declared_weight(epoch, transaction.body));
   out.hash_ = hash;
   out.operation_count_ = transaction.body.operations.size();
+  out.only_reads_ = std::ranges::all_of(transaction.body.operations, [](const auto& one) {
+    return one.kind == std::to_underlying(contracts::RecordsRead::kKind);
+  });
   out.bytes_ = std::move(bytes);
   return out;
 }

@@ -89,6 +89,7 @@ class EpochEngines {
   ReplicaId replica_of(ReplicaId node) const { return replica_of_[node]; }
   ReplicaId node_of(ReplicaId replica) const { return node_of_[replica]; }
   std::size_t node_count() const { return replica_of_.size(); }
+  std::size_t observer_count() const { return node_count() - epoch_.validators.size(); }
   /// True in the epoch of the genesis, whose validators the transport knows.
   bool is_first() const { return epoch_.epoch.value == 0; }
   /// Node numbers of this epoch's validators, without this node.

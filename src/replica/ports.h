@@ -91,6 +91,8 @@ class CheckedTransaction {
   const TxId& id() const { return id_; }
   const SharedBytes& bytes() const { return bytes_; }
   std::size_t operation_count() const { return operation_count_; }
+  /// Whether all its operations are `records.read`.
+  bool only_reads() const { return only_reads_; }
   /// Number of key writes that the transaction declares (contracts::declared_weight).
   std::uint64_t weight() const { return weight_; }
   /// Whether the weight is above the epoch's transaction_weight_max.
@@ -110,6 +112,7 @@ class CheckedTransaction {
   Epoch weighed_in_;
   std::uint64_t weight_ = 0;
   bool is_too_heavy_ = false;
+  bool only_reads_ = false;
 };
 
 /// Checks one transaction without the state: canonical encoding, sizes, chain, and the signature

@@ -332,8 +332,23 @@ std::uint64_t ReplicaDriver::under_way_ms() const {
   return std::min(pool_.operation_count() * window_ms / executed, config_.engine.timers.request_ms);
 }
 
+/// Every observer checks, executes and stores every block, so in a large network single reads share
+/// their blocks. A read after a pause does not wait, and any other operation ends the wait.
+bool ReplicaDriver::gathers_reads() const {
+  constexpr std::size_t kFewObservers = 12;
+  constexpr std::uint64_t kGapMsPerObserver = 4;
+  const std::size_t observers = engines_.observer_count();
+  if (observers <= kFewObservers || !proposed_at_.has_value()) return false;
+  const std::uint64_t gap_ms =
+      std::min(kGapMsPerObserver * observers, config_.engine.timers.request_ms / 4);
+  return now_ < *proposed_at_ + gap_ms && pool_.are_all_proposable_reads() &&
+         pool_.proposable_operations() < config_.target_batch_size &&
+         !engines_.engine().status().epoch_last.has_value();
+}
+
 bool ReplicaDriver::is_batch_due() const {
   if (pool_.has_full_batch(config_.batch)) return true;
+  if (gathers_reads()) return false;
   const consensus::Status status = engines_.engine().status();
   const std::uint64_t waited_ms = now_.value - pool_.oldest_proposable()->value;
   if (waited_ms < config_.loaded_batch_delay_ms && awaits_other_node()) return false;
@@ -365,6 +380,7 @@ void ReplicaDriver::propose() {
         effects);
     if (verdict.accepted) {
       for (const TxHash& hash : hashes) pool_.mark_in_slot(hash);
+      proposed_at_ = now_;
     }
     for (consensus::Effect& effect : effects) handle(effect);
     if (!verdict.accepted) return;

@@ -32,6 +32,7 @@ namespace baolian::node {
 ///              after one to two times loaded_batch_delay_ms: larger blocks cost less per
 ///              operation. From an eighth of that load on, if several nodes are sending, the
 ///              transactions of one wait up to loaded_batch_delay_ms for those of another.
+///              In a network with many observers, reads also wait for a gap after the last batch.
 /// Epochs:      when an epoch ends, the next engine takes over (epoch_engines.h). Writes of the
 ///              previous engine may still become durable; the messages that depend on them are sent
 ///              then.
@@ -200,6 +201,7 @@ class ReplicaDriver {
   bool awaits_other_node() const;
   bool is_crowded() const;
   std::uint64_t under_way_ms() const;
+  bool gathers_reads() const;
   bool is_batch_due() const;
   void propose();
   void propose_empty_block();
@@ -251,7 +253,8 @@ class ReplicaDriver {
   std::optional<Tick> crowded_at_;     ///< last arrival while a height was in flight
   std::optional<Tick> overlapped_at_;  ///< or while another node's transaction waited
   Origin last_origin_ = kOwnOrigin;
-  std::optional<Tick> mixed_at_;  ///< last arrival from another node than the one before
+  std::optional<Tick> mixed_at_;     ///< last arrival from another node than the one before
+  std::optional<Tick> proposed_at_;  ///< last batch with transactions
   Metrics figures_;
 };
 

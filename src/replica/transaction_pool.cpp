@@ -54,6 +54,7 @@ void TransactionPool::make_proposable(Entry& entry) {
   proposable_[entry.origin].emplace(entry.arrival, entry.transaction.hash());
   proposable_load_ += PoolLoad::of(entry.transaction);
   proposable_weight_ += entry.transaction.weight();
+  if (entry.transaction.only_reads()) ++proposable_reads_;
 }
 
 TransactionPool::Entry& TransactionPool::insert(CheckedTransaction transaction, Origin origin,
@@ -139,6 +140,7 @@ void TransactionPool::leave_queue(Entry& entry) {
   if (queue->second.empty()) proposable_.erase(queue);
   proposable_load_ -= PoolLoad::of(entry.transaction);
   proposable_weight_ -= entry.transaction.weight();
+  if (entry.transaction.only_reads()) --proposable_reads_;
 }
 
 void TransactionPool::mark_committed(const TxHash& hash) {

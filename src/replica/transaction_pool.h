@@ -124,6 +124,9 @@ class TransactionPool {
   bool has_full_batch(const BatchLimits& limits) const;
   std::size_t proposable_operations() const { return proposable_load_.operations; }
   bool has_proposable() const { return proposable_load_.transactions > 0; }
+  bool are_all_proposable_reads() const {
+    return proposable_reads_ == proposable_load_.transactions;
+  }
   /// The number of nodes from which they came.
   std::size_t proposable_origins() const { return proposable_.size(); }
   /// When the oldest proposable transaction arrived.
@@ -193,6 +196,7 @@ class TransactionPool {
   bool own_refused_before_ = false;  ///< in the previous window
   PoolLoad proposable_load_;
   std::uint64_t proposable_weight_ = 0;
+  std::size_t proposable_reads_ = 0;  ///< transactions
 };
 
 }  // namespace baolian::node

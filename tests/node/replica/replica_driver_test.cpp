@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "consensus/messages.h"
+#include "contracts/records/operations.h"
 #include "node/fixture.h"
 #include "replica/pool_messages.h"
 #include "support/catch.h"
@@ -331,6 +332,39 @@ TEST_CASE("driver: an idle network under load waits for a crowd, and for no sing
   bench.submit_next();
   bench.submit_next();
   CHECK(bench.proposals() == 63);
+}
+
+TEST_CASE("driver: among many observers single reads share a block, and nothing else waits",
+          "[driver]") {
+  const auto [observers, gap_ms] =
+      GENERATE(table<std::size_t, std::uint64_t>({{12, 0}, {13, 52}, {293, 250}}));
+  ReplicaDriver::Config config;
+  config.engine.observer_count = observers;
+  Bench bench(config);
+  bench.engine->may_propose = true;
+  const auto read = [&] {
+    bench.engine->now.executed = bench.engine->now.highest_seen;
+    ledger::TransactionBody body = test::make_transaction(world(), ++bench.submitted).body;
+    body.operations[0].kind = std::to_underlying(contracts::RecordsRead::kKind);
+    const auto bytes = encode(ledger::sign_transaction(body, *world().senders.front().signer));
+    REQUIRE(bench.driver
+                ->submit(check_body(std::make_shared<const Bytes>(bytes), world().chain_id,
+                                    world().genesis.epoch, crypto::toy_verifier())
+                             .value())
+                .has_value());
+  };
+  read();
+  CHECK(bench.proposals() == 1);
+  read();
+  if (gap_ms > 0) {
+    bench.tick(1000 + gap_ms - 1);
+    CHECK(bench.proposals() == 1);
+    bench.tick(1000 + gap_ms);
+  }
+  CHECK(bench.proposals() == 2);
+  bench.engine->now.executed = bench.engine->now.highest_seen;
+  bench.submit_next();
+  CHECK(bench.proposals() == 3);
 }
 
 TEST_CASE("driver: two busy nodes share a block", "[driver]") {
