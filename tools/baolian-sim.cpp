@@ -154,7 +154,7 @@ void add_range_options(CLI::App& app, RunOptions& run, Words& words) {
   app.add_option("--seeds", run.seeds.count, "how many seeds to run")->excludes(one);
   app.add_option("--jobs", run.jobs, "seeds that run at the same time")->check(CLI::Range(1, 256));
   app.add_option("--nodes", config.validators, "validators")->check(CLI::Range(1, 31));
-  app.add_option("--observers", config.observers, "observers")->check(CLI::Range(0, 16));
+  app.add_option("--observers", config.observers, "observers")->check(CLI::Range(0, 300));
   app.add_option("--consensus", words.consensus, "pbft or raft")
       ->check(CLI::IsMember({"pbft", "raft"}));
   app.add_option("--safety-ms", config.safety_ms, "virtual ms with faults")

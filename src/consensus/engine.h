@@ -417,7 +417,7 @@ struct EngineConfig {
   /// epoch, and older ones may have been cut, so the engine does not know all its votes.
   bool silent = false;
   std::size_t observer_count = 0;
-  /// Position of this node among the observers, from 0 (J3). None for a validator.
+  /// Position of this node among the observers, from 0 (J1). None for a validator.
   std::optional<std::size_t> observer_rank{};
   const crypto::Signer* signer = nullptr;  ///< null if `self` does not vote; outlives the engine
   const crypto::Verifier* verifier = nullptr;  ///< outlives the engine

@@ -82,8 +82,7 @@ struct FetchBodies {
 };
 
 /// Asks for a batch whose digest came with a NEW-VIEW. Every validator that accepted it in any view
-/// has it. With height 0, an observer asks for the receiver's STATUS (J4): programs up to version
-/// 0.3 ignore that, but would ban the sender of a new kind of FETCH.
+/// has it.
 struct FetchBatch {
   Height height;
   Hash digest;

@@ -10,6 +10,6 @@ baolian_test(baolian_raft_test LABEL unit
   SOURCES network.cpp planted_bug.cpp raft_network_test.cpp raft_rules_test.cpp
   LINK baolian::engine_node)
 baolian_test(baolian_consensus_scenarios LABEL scenario
-  SOURCES block_tree_test.cpp network.cpp scenarios_test.cpp
+  SOURCES network.cpp scenarios_test.cpp
   LINK baolian::engine_node)
 set_tests_properties(baolian_raft_test PROPERTIES COST 100)

@@ -55,7 +55,7 @@ TEST_CASE("sim: other sizes of network keep every invariant", "[sim]") {
   }
 }
 
-TEST_CASE("sim J3: observers that pass blocks on keep every invariant", "[sim]") {
+TEST_CASE("sim: a network with many observers keeps every invariant", "[sim]") {
   for (const auto kind : {crypto::ConsensusKind::pbft, crypto::ConsensusKind::raft}) {
     SimulationConfig config = short_life(121);
     config.safety_ms = 10'000;

@@ -10,8 +10,6 @@ namespace baolian::consensus {
 namespace {
 
 constexpr std::uint64_t kBlockContentMs = 1000;
-/// The number of a FETCH that only tries a source (J3). Other requests count from 1.
-constexpr std::uint64_t kTrialRequest = 0;
 
 }  // namespace
 
@@ -22,8 +20,7 @@ CheckResult ReplicaEngine::on_fetch(const Verified& message) {
     return serve_bodies(message.from(), *decoded, *bodies);
   }
   if (const auto* batch = std::get_if<FetchBatch>(&decoded->what)) {
-    const bool asks_status = batch->height.value == 0 && message.from() >= validator_count();
-    return asks_status ? serve_status(message.from()) : serve_batch(message.from(), *batch);
+    return serve_batch(message.from(), *batch);
   }
   const auto* blocks = std::get_if<FetchBlocks>(&decoded->what);
   if (blocks == nullptr) return on_protocol_fetch(message.from(), *decoded);
@@ -166,8 +163,7 @@ void ReplicaEngine::fetch_blocks_if_due() {
   // A peer that sent blocks, but not the requested one, is not asked again immediately.
   const bool has_helped = fetch_.eager && at_.delivered >= fetch_.first;
   const auto from = static_cast<ReplicaId>(has_helped ? fetch_.source : fetch_.source + 1);
-  std::optional<ReplicaId> source = tree_.has_value() ? tree_->source() : std::nullopt;
-  if (!source.has_value()) source = next_source(from);
+  const std::optional<ReplicaId> source = next_source(from);
   if (!source.has_value()) return;
   // A repeated request keeps its number, so that a late answer to the first one is still accepted.
   if (!fetch_.open) {
@@ -183,45 +179,6 @@ void ReplicaEngine::fetch_blocks_if_due() {
   fetch_.taken_through = {};
   send(*source, MessageClass::sync, make_fetch(FetchBlocks{fetch_.first}, fetch_.request));
   if (is_asked_again && fetch_.first <= at_.certified) ask_next_observer();
-}
-
-/// J3, J4: compares the source with the validators, and tries better sources.
-void ReplicaEngine::watch_tree() {
-  if (!tree_.has_value() || fetch_.paused) return;
-  BlockTree& tree = *tree_;
-  if (!tree.keeps_up(at_.delivered, has_enough_to_execute(), run_.now)) leave_source(tree);
-  const auto validator = tree.take_question(run_.now, run_.oldest_request.has_value());
-  if (!validator.has_value()) return;
-  send(*validator, MessageClass::sync, make_fetch(FetchBatch{}, 0));
-  const Height known = std::max(at_.delivered, config_.epoch.first_height);
-  for (const ReplicaId id : tree.worth_trying(run_.now)) {
-    send(id, MessageClass::sync, make_fetch(FetchBlocks{known}, kTrialRequest));
-  }
-}
-
-CheckResult ReplicaEngine::on_blocks_in_tree(BlockTree& tree, ReplicaId from, std::uint64_t request,
-                                             ReplyBlocks& reply) {
-  if (request == kTrialRequest) {
-    if (!tree.adopt(from, run_.now)) return CheckResult::reject(RejectReason::not_wanted);
-    fetch_.open = false;
-    fetch_blocks_if_due();
-    return CheckResult::accept();
-  }
-  const CheckResult verdict = on_reply_blocks(from, request, reply);
-  const bool is_false = verdict.reason == RejectReason::bad_content ||
-                        verdict.reason == RejectReason::bad_certificate;
-  if (is_false && tree.source() == from) leave_source(tree);
-  return verdict;
-}
-
-/// The next FETCH has a new number, so that the dropped source cannot answer it. It goes to the
-/// validator after fetch_.source: the one that was heard last.
-void ReplicaEngine::leave_source(BlockTree& tree) {
-  tree.drop_source(run_.now);
-  fetch_.open = false;
-  fetch_.eager = false;
-  fetch_.taken_through = {};
-  fetch_.source = static_cast<ReplicaId>((fetch_.heard_last + peers_.size() - 1) % peers_.size());
 }
 
 /// J1: the block is certified, but no validator sent it. Those in reach may have lost their stores.
@@ -240,7 +197,6 @@ CheckResult ReplicaEngine::on_reply(const Verified& message) {
   Reply& reply = *decoded;
   const ReplicaId from = message.from();
   if (auto* blocks = std::get_if<ReplyBlocks>(&reply.what)) {
-    if (tree_.has_value()) return on_blocks_in_tree(*tree_, from, reply.request, *blocks);
     return on_reply_blocks(from, reply.request, *blocks);
   }
   if (auto* bodies = std::get_if<ReplyBodies>(&reply.what)) return on_reply_bodies(from, *bodies);

@@ -17,7 +17,10 @@ ReplicaEngine::ReplicaEngine(const EngineConfig& config, HeaderReader header_rea
   ASSERT(is_validator() == (config_.signer != nullptr));
   ASSERT(!is_validator() || config_.self < validator_count());
   peers_.resize(validator_count() + config_.observer_count);
-  tree_ = BlockTree::of(config_, quorum_);
+  // J1: observers begin with different validators. fetch_blocks_if_due() asks the one after this.
+  if (config_.observer_rank.has_value()) {
+    fetch_.source = static_cast<ReplicaId>(*config_.observer_rank % validator_count());
+  }
   at_.executed = executed;
   at_.executed_hash = executed_header_hash;
   at_.delivered = executed;
@@ -111,7 +114,6 @@ CheckResult ReplicaEngine::on_tick(const TickInput& input) {
   }
   pass_time(input.now);
   fetch_bodies_if_due();
-  watch_tree();
   fetch_blocks_if_due();
   on_time();
   send_status_if_due();

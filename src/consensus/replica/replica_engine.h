@@ -14,7 +14,6 @@
 #include "consensus/engine.h"
 #include "consensus/messages.h"
 #include "consensus/records.h"
-#include "consensus/replica/block_tree.h"
 #include "consensus/replica/log_tail.h"
 #include "consensus/replica/slots.h"
 #include "core/seeded_bug.h"
@@ -77,7 +76,6 @@ struct BlockFetch {
   Height first;               ///< first requested height
   std::set<ReplicaId> asked;  ///< peers that were asked with this request number
   ReplicaId source = 0;
-  ReplicaId heard_last = 0;         ///< validator whose STATUS came last (J4)
   std::size_t observers_asked = 0;  ///< selects the next observer
   Tick sent_at;
   Height taken_through;                ///< last height in the last answer
@@ -332,7 +330,6 @@ class ReplicaEngine : public Engine {
 
   // status.cpp
   void send_status_if_due();
-  CheckResult serve_status(ReplicaId observer);
   CheckResult on_status(const Verified& message);
   void help(ReplicaId peer, const StatusBody& status);
 
@@ -347,10 +344,6 @@ class ReplicaEngine : public Engine {
   Result<HeaderFacts> check_block(const SyncBlock& block) const;
   void fetch_blocks_if_due();
   bool has_enough_to_execute() const { return at_.delivered >= at_.executed + keep_ahead() / 2; }
-  void watch_tree();
-  CheckResult on_blocks_in_tree(BlockTree& tree, ReplicaId from, std::uint64_t request,
-                                ReplyBlocks& reply);
-  void leave_source(BlockTree& tree);
   CheckResult on_peer_ahead(const PeerAheadInput& input);
   bool has_peer_ahead() const;
   bool may_serve(ReplicaId id) const;
@@ -371,7 +364,6 @@ class ReplicaEngine : public Engine {
   std::map<PersistId, std::vector<Completion>> persisting_;
   EpochEnding ending_;
   BlockFetch fetch_;
-  std::optional<BlockTree> tree_;
 };
 
 }  // namespace baolian::consensus

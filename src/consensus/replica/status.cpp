@@ -28,18 +28,6 @@ void ReplicaEngine::send_status_if_due() {
   send(std::nullopt, MessageClass::vote, message.bytes);
 }
 
-/// J4: an observer compares its source of blocks with this validator.
-CheckResult ReplicaEngine::serve_status(ReplicaId observer) {
-  std::optional<Tick>& last = peers_[observer].helped_at;
-  if (!is_validator() || (last.has_value() && run_.now < *last + kHelpGapMs)) {
-    return CheckResult::reject(RejectReason::not_wanted);
-  }
-  last = run_.now;
-  send(observer, MessageClass::sync,
-       sign_message(MessageKind::status, crypto::ObjectType::status, encode(own_status())).bytes);
-  return CheckResult::accept();
-}
-
 StatusBody ReplicaEngine::own_status() const {
   StatusBody out;
   out.view = at_.view;
@@ -71,20 +59,13 @@ bool ReplicaEngine::anything_open() const {
 // ------------------------------------------------------------------ S2, S3, S6: answering
 
 CheckResult ReplicaEngine::on_status(const Verified& message) {
-  if (!is_validator() && !config_.silent && !tree_.has_value()) {
-    return CheckResult::reject(RejectReason::not_wanted);
-  }
+  if (!is_validator() && !config_.silent) return CheckResult::reject(RejectReason::not_wanted);
   Result<StatusBody> decoded = decode<StatusBody>(message.envelope().body);
   if (!decoded.has_value()) return malformed(message.from(), decoded.error());
   if (decoded->progress.size() > config_.epoch.log_window || decoded->view.value >= kViewLimit ||
       decoded->view_change.value >= kViewLimit || decoded->certified.value >= kViewLimit ||
       decoded->executed.value >= kViewLimit) {
     return malformed(message.from(), fail(Errc::bad_message, "STATUS with impossible numbers"));
-  }
-  if (tree_.has_value()) {
-    tree_->on_height(message.from(), std::min(decoded->certified, decoded->executed), run_.now);
-    fetch_.heard_last = message.from();
-    return CheckResult::accept();
   }
   Peer& peer = peers_[message.from()];
   const bool is_stuck = needs_help(peer.status, *decoded, at_.view);
