@@ -1,6 +1,6 @@
 """Plays a city's hour on N nodes of this machine, and prints what it costs an observer and a validator.
 
-The bureau, the regulator, three hospitals and two insurers vote. Of 77 nodes, 53 are hospitals and 22 are insurers.
+The bureau, the regulator, three hospitals and two insurers vote; the others have no address. Of 77 nodes, 53 are hospitals and 22 are insurers.
 The load is the same for each N: single accesses to four records a hospital, bills of 60 items at the counter, and 53 access logs
 of 2,104 lines an hour. Requests are due at random times, and a latency counts from that time.
 At the end all nodes are killed and started at once. They must have lost nothing, and settle a further claim.
@@ -180,7 +180,7 @@ def founded(options: argparse.Namespace) -> Iterator[tuple[Work, ThreadPoolExecu
     hospitals = [f"hospital-{number:03}" for number in range(options.nodes - 2 - insurers)]
     voting_insurers = ["insurer-a", "insurer-b"]
     voters = dict.fromkeys(hospitals[:3], "hospital") | dict.fromkeys(voting_insurers, "insurer") | {"regulator": "regulator"}
-    city = City(programs_in(find_programs(options.programs, PROGRAMS)), insurers - len(voting_insurers), voters, hospitals[3:])
+    city = City(programs_in(find_programs(options.programs, PROGRAMS)), insurers - len(voting_insurers), voters, hospitals[3:], options=["--observers-only-dial"])
     # A client is a process. Without a limit, slow answers would start more and more of them.
     clients_max = 3 + int(options.rate / len(hospitals))
     # Observers come first, so that a short run has the usual claim: one between two observers.

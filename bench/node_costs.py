@@ -40,7 +40,7 @@ def read_process(pid: int) -> dict[str, float]:
 def read_links(net: Network) -> dict[tuple[str, str, str], tuple[int, int]]:
     """Bytes sent and received on each connection between nodes, by node and both addresses."""
     names = {process.pid: name for name, process in net.processes.items()}
-    mesh = {"{}:{}".format(*address_of(net, name, "mesh_listen")) for name in net.processes}
+    mesh = {"{}:{}".format(*address_of(net, name, "mesh_listen")) for name in net.processes if "mesh_listen" in net.data(name).with_name("node.toml").read_text()}
     links = {}
     for line in net.run("ss", "--tcp", "--info", "--numeric", "--processes", "--no-header", "--oneline", "state", "established").stdout.splitlines():
         local, remote = line.split()[2:4]

@@ -10,7 +10,6 @@ namespace baolian::net {
 
 namespace {
 
-constexpr std::size_t kControlFramesMax = 16;
 /// Content of one TLS record; one gather() fills it.
 constexpr std::size_t kGatherBytes = 16 * 1024;
 /// A frame up to this size is sent whole, and a smaller piece of a larger one is not worth it.
@@ -36,9 +35,10 @@ Result<FrameHeader> parse_frame_header(BytesView in, std::uint32_t content_bytes
   }
   if (in[4] > kFrameKindMax) return fail(Errc::not_canonical, "a frame of unknown kind");
   header.kind = static_cast<FrameKind>(in[4]);
-  const bool is_empty_kind = header.kind == FrameKind::welcome || header.kind == FrameKind::ping;
+  const bool is_empty_kind = header.kind == FrameKind::welcome || header.kind == FrameKind::ping ||
+                             header.kind == FrameKind::bye;
   if (is_empty_kind && header.content_bytes != 0) {
-    return fail(Errc::not_canonical, "a welcome or ping frame with content");
+    return fail(Errc::not_canonical, "a welcome, ping or bye frame with content");
   }
   if (header.kind == FrameKind::piece && header.content_bytes == 0) {
     return fail(Errc::not_canonical, "an empty piece of a frame");
@@ -51,23 +51,11 @@ void append_frame_header(Bytes& out, const FrameHeader& header) {
   out.push_back(static_cast<std::uint8_t>(header.kind));
 }
 
-ClassCounters& ClassCounters::operator+=(const ClassCounters& more) {
-  queued_frames += more.queued_frames;
-  sent_frames += more.sent_frames;
-  sent_bytes += more.sent_bytes;
-  dropped_frames += more.dropped_frames;
-  refused_frames += more.refused_frames;
-  received_frames += more.received_frames;
-  received_bytes += more.received_bytes;
-  return *this;
-}
-
 SendOutcome FrameQueue::push(MessageClass message_class, Frame frame) {
   ASSERT(frame != nullptr);
   const std::size_t charge = charged_bytes(frame);
   const std::size_t cap = caps_.bytes[class_index(message_class)];
   const std::lock_guard lock(mutex_);
-  if (is_closed_) return SendOutcome::not_connected;
   Class& queue = classes_[class_index(message_class)];
   if (frame->size() > kFrameBytesMax || charge > cap) {
     ++queue.counters.refused_frames;
@@ -92,22 +80,9 @@ SendOutcome FrameQueue::push(MessageClass message_class, Frame frame) {
   return outcome;
 }
 
-void FrameQueue::push_control(FrameKind kind, Bytes content) {
-  ASSERT(content.size() <= kFrameBytesMax);
-  const std::lock_guard lock(mutex_);
-  if (is_closed_ || control_.size() >= kControlFramesMax) return;
-  control_.push_back({kind, std::move(content)});
-}
-
 bool FrameQueue::gather(Bytes& out) {
   out.clear();
   const std::lock_guard lock(mutex_);
-  while (!control_.empty()) {
-    const Control& next = control_.front();
-    append_frame_header(out, {static_cast<std::uint32_t>(next.content.size()), next.kind});
-    append(out, next.content);
-    control_.pop_front();
-  }
   is_turn_of_bulk_ = !is_turn_of_bulk_;
   const std::array last = {is_turn_of_bulk_ ? MessageClass::bulk : MessageClass::transactions,
                            is_turn_of_bulk_ ? MessageClass::transactions : MessageClass::bulk};
@@ -166,10 +141,14 @@ void FrameQueue::add_piece(MessageClass message_class, Bytes& out) {
   if (size == rest) queue.begun.reset();
 }
 
-void FrameQueue::close() {
+bool FrameQueue::empty() const {
   const std::lock_guard lock(mutex_);
-  is_closed_ = true;
-  control_.clear();
+  return std::ranges::all_of(
+      classes_, [](const Class& queue) { return queue.begun == nullptr && queue.frames.empty(); });
+}
+
+void FrameQueue::clear() {
+  const std::lock_guard lock(mutex_);
   for (Class& queue : classes_) {
     queue.counters.dropped_frames += queue.frames.size();
     queue.frames.clear();

@@ -4,7 +4,7 @@
 /// |---|---|---|---|
 /// | 0 | 4 | n, size of the content, little-endian | 4 MiB, checked before allocation |
 /// | 4 | 1 | kind, a value of FrameKind | |
-/// | 5 | n | content; empty for welcome and ping | 1,024 until both HELLOs are verified |
+/// | 5 | n | content; empty for welcome, ping and bye | 1,024 until both HELLOs are verified |
 ///
 /// A large frame is sent in pieces, so that smaller ones can go between them.
 #pragma once
@@ -45,8 +45,13 @@ enum class FrameKind : std::uint8_t {
   welcome = 6,  ///< the sender has verified the receiver's HELLO
   ping = 7,     ///< keeps the connection alive; needs no answer
   piece = 8,    ///< of a large frame: u8 message class, plus kLastPiece in the last one; bytes
+  // Release 0.4 bans the sender of these.
+  roster = 9,     ///< a RosterChange (roster.h)
+  join_ask = 10,  ///< a JoinAsk (relay.h)
+  join = 11,      ///< a Join (relay.h)
+  bye = 12,       ///< the sender's last frame on this connection
 };
-inline constexpr std::uint8_t kFrameKindMax = 8;
+inline constexpr std::uint8_t kFrameKindMax = 12;
 inline constexpr std::uint8_t kLastPiece = 0x80;
 /// The message class of a frame; nullopt for the mesh's own frames.
 constexpr std::optional<MessageClass> message_class(FrameKind kind) {
@@ -69,7 +74,7 @@ struct FrameHeader {
 };
 /// Requires: in.size() >= kFrameHeaderBytes.
 /// Returns: Errc::limit_exceeded above `content_bytes_max`; Errc::not_canonical for an unknown
-/// kind, a welcome or ping with content, or a piece without.
+/// kind, a welcome, ping or bye with content, or a piece without.
 Result<FrameHeader> parse_frame_header(BytesView in, std::uint32_t content_bytes_max);
 void append_frame_header(Bytes& out, const FrameHeader& header);
 
@@ -82,7 +87,7 @@ enum class SendOutcome : std::uint8_t {
   queued_dropped_older,  ///< votes, view_change, proposal: dropped the oldest of the class
   refused_full,          ///< sync, transactions, bulk: the class is full; try again later
   refused_too_large,     ///< above kFrameBytesMax or above the class's cap
-  not_connected,         ///< nothing is queued for a disconnected peer
+  not_connected,         ///< nothing is queued for a peer that is out of reach
 };
 constexpr bool is_queued(SendOutcome outcome) {
   return outcome == SendOutcome::queued || outcome == SendOutcome::queued_dropped_older;
@@ -110,14 +115,12 @@ struct ClassCounters {
   std::uint64_t refused_frames = 0;  ///< full or too large
   std::uint64_t received_frames = 0;
   std::uint64_t received_bytes = 0;
-
-  ClassCounters& operator+=(const ClassCounters& more);
 };
 using Counters = std::array<ClassCounters, kMessageClassCount>;
 
-/// The queues of one connection.
+/// The messages that wait for one peer.
 ///
-/// Bounds:   QueueCaps per class; 16 frames of the mesh itself.
+/// Bounds:   QueueCaps per class.
 /// Overflow: votes, view changes and proposals drop their OLDEST frames: newer ones matter more,
 ///           and STATUS fetches what is missing. The other classes refuse the NEW frame:
 ///           their senders can wait, and a gap in their stream would cost more than a delay.
@@ -130,12 +133,11 @@ class FrameQueue {
 
   /// Requires: frame != nullptr.
   SendOutcome push(MessageClass message_class, Frame frame);
-  /// Queues a frame of the mesh itself, ahead of all others. Drops it if 16 already wait.
-  void push_control(FrameKind kind, Bytes content);
   /// Fills `out` for one write to TLS. Returns false if no frame waits.
   bool gather(Bytes& out);
-  /// Closes the queue: waiting frames count as dropped, and push() returns not_connected.
-  void close();
+  bool empty() const;
+  /// The waiting frames count as dropped.
+  void clear();
   void count_received(MessageClass message_class, std::size_t content_bytes);
   Counters counters() const;
   std::size_t waiting_bytes(MessageClass message_class) const;
@@ -148,10 +150,6 @@ class FrameQueue {
     Frame begun;                 ///< its first pieces are sent
     std::size_t sent_bytes = 0;  ///< of `begun`
   };
-  struct Control {
-    FrameKind kind;
-    Bytes content;
-  };
 
   Frame take_front(Class& queue);
   bool gather(MessageClass message_class, Bytes& out);
@@ -159,9 +157,7 @@ class FrameQueue {
 
   const QueueCaps caps_;
   mutable std::mutex mutex_;
-  bool is_closed_ = false;
   bool is_turn_of_bulk_ = false;
-  std::deque<Control> control_;
   std::array<Class, kMessageClassCount> classes_;
 };
 

@@ -19,6 +19,9 @@ inline constexpr std::size_t kHelloBytesMax = 1024;  ///< a SignedHello has 218 
 
 /// Which side opened the connection.
 enum class LinkRole : std::uint8_t { dialer = 1, acceptor = 2 };
+constexpr auto enum_names(LinkRole) {
+  return std::to_array<std::string_view>({"", "dialer", "acceptor"});
+}
 constexpr std::string_view exporter_context(LinkRole signer) {
   return signer == LinkRole::dialer ? "dialer" : "acceptor";
 }

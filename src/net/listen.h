@@ -1,5 +1,7 @@
-/// The listening socket of the mesh and of the HTTPS server. Includes Asio, so only for .cpp files.
+/// The sockets of the mesh and of the servers. Includes Asio, so only for .cpp files.
 #pragma once
+
+#include <netinet/tcp.h>
 
 #include <boost/asio/ip/tcp.hpp>
 #include <cstdint>
@@ -22,6 +24,16 @@ inline Result<std::uint16_t> listen_on(boost::asio::ip::tcp::acceptor& acceptor,
   if (!ec) return acceptor.local_endpoint(ec).port();
   return fail(Errc::connect_failed, "cannot listen on " + address + " port " +
                                         std::to_string(port) + ": " + ec.message());
+}
+
+/// Without delay, and with few unsent bytes in the kernel: an urgent frame would have to wait for
+/// them.
+inline void send_promptly(boost::asio::ip::tcp::socket& socket) {
+  boost::system::error_code ignored;
+  socket.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
+  const int unsent_bytes = 64 * 1024;
+  setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_bytes,
+             sizeof unsent_bytes);
 }
 
 }  // namespace baolian::net

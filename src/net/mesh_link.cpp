@@ -1,9 +1,6 @@
 #include "net/mesh_link.h"
 
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <openssl/ssl.h>
-#include <sys/socket.h>
 
 #include <algorithm>
 #include <array>
@@ -12,6 +9,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/read.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
@@ -36,9 +34,6 @@ namespace {
 
 /// Slightly more than one TLS record, the most that one read returns.
 constexpr std::size_t kReadBytes = 17 * 1024;
-/// Limit for unsent bytes in the kernel. A later vote would have to wait for them, whatever their
-/// class.
-constexpr int kKernelUnsentBytes = 64 * 1024;
 /// Accepted connections that have not shown a registered key yet. Above this limit the oldest is
 /// closed.
 constexpr std::size_t kUnprovenLinksMax = 256;
@@ -55,25 +50,35 @@ Error stream_error(const error_code& ec, std::string_view what) {
   return fail(is_tls ? Errc::tls_failed : Errc::closed, std::string(what) + ": " + ec.message());
 }
 
+Error parted() { return fail(kOrderlyEnd, "both sides said bye"); }
+
 class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> {
  public:
-  TlsLink(asio::io_context& io, asio::ssl::context& tls, const LinkTimeouts& timeouts,
-          const QueueCaps& caps)
-      : io_(io), stream_(io, tls), timeouts_(timeouts), queue_(caps) {}
+  TlsLink(asio::io_context& io, asio::ssl::context& tls, const LinkTimeouts& timeouts)
+      : io_(io), stream_(io, tls), timeouts_(timeouts) {}
 
   tcp::socket& socket() { return stream_.next_layer(); }
-  bool is_unproven() const { return !is_closed_ && !is_open_; }
+  bool is_unproven() const { return !is_closed_ && !is_open(); }
 
-  void accept(std::shared_ptr<LinkHandler> handler) {
+  void accept(std::shared_ptr<LinkHandler> handler, Relay& relay) {
     handler_ = std::move(handler);
     // The link was created before the connection arrived.
     opened_at_ = received_at_ = written_at_ = Clock::now();
     schedule_tick();
-    on_connected(LinkRole::acceptor);
+    socket().async_receive(
+        asio::buffer(read_buffer_, 1), tcp::socket::message_peek,
+        [self = shared_from_this(), &relay](const error_code& failed, std::size_t) {
+          if (self->is_closed_) return;
+          if (failed) return self->close(stream_error(failed, "the peer ended the connection"));
+          if (self->read_buffer_[0] == kTicketFollows) return self->pass_to(relay);
+          self->on_connected(LinkRole::acceptor);
+        });
   }
 
-  void dial(const std::string& host, std::uint16_t port, std::shared_ptr<LinkHandler> handler) {
+  void dial(const std::string& host, std::uint16_t port, std::shared_ptr<LinkHandler> handler,
+            const std::optional<Join>& join) {
     handler_ = std::move(handler);
+    join_ = join;
     schedule_tick();
     error_code ec;
     const auto address = asio::ip::make_address(host, ec);
@@ -94,7 +99,14 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
         });
   }
 
-  void set_open() override { is_open_ = true; }
+  void open(FrameQueue& queue) override {
+    queue_ = &queue;
+    used_at_ = Clock::now();
+    wake();
+  }
+
+  bool has_stream() const override { return has_stream_; }
+  bool is_old() const override { return is_old_; }
 
   Result<SessionBinding> session_binding(LinkRole signer) override {
     SessionBinding out;
@@ -107,7 +119,17 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     return out;
   }
 
-  FrameQueue& queue() override { return queue_; }
+  void send_control(FrameKind kind, BytesView content) override {
+    if (is_closed_ || has_said_bye_) return;
+    append_frame_header(control_, {static_cast<std::uint32_t>(content.size()), kind});
+    append(control_, content);
+    wake();
+  }
+
+  void leave() override {
+    is_leaving_ = true;
+    wake();
+  }
 
   void wake() override {
     if (is_wake_posted_.exchange(true)) return;
@@ -120,7 +142,7 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   void close(Error why) override {
     if (is_closed_) return;
     is_closed_ = true;
-    queue_.close();
+    if (has_said_bye_ && has_heard_bye_ && !is_writing_) why = parted();
     timer_.cancel();
     resolver_.cancel();
     error_code ignored;
@@ -131,6 +153,20 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   }
 
  private:
+  bool is_open() const { return queue_ != nullptr; }
+
+  void pass_to(Relay& relay) {
+    asio::async_read(socket(), asio::buffer(read_buffer_, 1 + sizeof(Ticket)),
+                     [self = shared_from_this(), &relay](error_code failed, std::size_t size) {
+                       if (self->is_closed_) return;
+                       const int stream = failed ? -1 : self->socket().release(failed);
+                       if (failed) return self->close(stream_error(failed, "a ticket is cut"));
+                       relay.take(stream,
+                                  Ticket::from(BytesView(self->read_buffer_).subspan(1, size - 1)));
+                       self->close(fail(kOrderlyEnd, "a stream for the relay"));
+                     });
+  }
+
   bool judge(BytesView der) {
     const auto pin = certificate_pin(der);
     const auto handler = handler_;
@@ -140,14 +176,21 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   void on_dialled(const error_code& failed) {
     if (is_closed_) return;
     if (failed) return close(fail(Errc::connect_failed, "cannot connect: " + failed.message()));
-    on_connected(LinkRole::dialer);
+    if (!join_) return on_connected(LinkRole::dialer);
+    batch_ = {kTicketFollows};
+    append(batch_, join_->ticket.view());
+    asio::async_write(socket(), asio::buffer(batch_),
+                      [self = shared_from_this()](const error_code& unsent, std::size_t) {
+                        if (self->is_closed_) return;
+                        if (unsent)
+                          return self->close(stream_error(unsent, "cannot show the ticket"));
+                        self->on_connected(self->join_->role);
+                      });
   }
 
   void on_connected(LinkRole role) {
-    error_code ignored;
-    socket().set_option(tcp::no_delay(true), ignored);
-    const int unsent = kKernelUnsentBytes;
-    setsockopt(socket().native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent, sizeof unsent);
+    has_stream_ = true;
+    send_promptly(socket());
     const auto prepared = set_certificate_judge(stream_.native_handle(), &judge_);
     if (!prepared) return close(prepared.error());
     const auto side =
@@ -162,7 +205,9 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     if (failed) {
       return close(fail(Errc::tls_failed, "the TLS handshake failed: " + failed.message()));
     }
-    if (!speaks_mesh_protocol(stream_.native_handle())) {
+    const std::string_view protocol = agreed_protocol(stream_.native_handle());
+    is_old_ = protocol == kOldMeshProtocol;
+    if (protocol != kMeshProtocol && !is_old_) {
       return close(fail(Errc::tls_failed, "the peer does not speak " + std::string(kMeshProtocol)));
     }
     is_secured_ = true;
@@ -205,7 +250,7 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   }
 
   void on_header() {
-    const std::uint32_t limit = is_open_ ? kFrameBytesMax : std::uint32_t{kHelloBytesMax};
+    const std::uint32_t limit = is_open() ? kFrameBytesMax : std::uint32_t{kHelloBytesMax};
     auto parsed = parse_frame_header(header_bytes_, limit);
     if (!parsed) return close(parsed.error());
     header_size_ = 0;
@@ -220,20 +265,49 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     header_.reset();
     if (kind == FrameKind::piece) {
       // Before that, unknown clients could make this node keep up to 4 MiB for each class.
-      if (!is_open_) return close(fail(Errc::not_canonical, "a piece before the handshake ended"));
+      if (!is_open()) return close(fail(Errc::not_canonical, "a piece before the handshake ended"));
       auto whole = pieces_.add(content_);
       if (!whole) return close(whole.error());
       if (!whole->has_value()) return;
       kind = (*whole)->kind;
       content_ = std::move((*whole)->content);
     }
-    if (const auto message = message_class(kind)) queue_.count_received(*message, content_.size());
+    if (kind == FrameKind::bye) return on_bye();
+    if (const auto message = message_class(kind); message && is_open()) {
+      queue_->count_received(*message, content_.size());
+      used_at_ = received_at_;
+    }
     const auto handler = handler_;
     if (kind != FrameKind::ping) handler->on_frame(kind, std::exchange(content_, {}));
   }
 
+  /// The side that said bye first ends the connection, so the other one knows that all has arrived.
+  void on_bye() {
+    has_heard_bye_ = true;
+    if (!has_said_bye_) return leave();
+    ends_after_write_ = true;
+    if (!is_writing_) close(parted());
+  }
+
+  /// Fills batch_. Returns false if nothing waits.
+  bool gather() {
+    if (has_said_bye_) return false;
+    if (!control_.empty()) {
+      batch_ = std::exchange(control_, {});
+      return true;
+    }
+    batch_.clear();
+    if (is_open() && queue_->gather(batch_)) {
+      used_at_ = Clock::now();
+      return true;
+    }
+    has_said_bye_ = is_leaving_;
+    if (is_leaving_) append_frame_header(batch_, {0, FrameKind::bye});
+    return is_leaving_;
+  }
+
   void write_next() {
-    if (is_closed_ || !is_secured_ || is_writing_ || !queue_.gather(batch_)) return;
+    if (is_closed_ || !is_secured_ || is_writing_ || !gather()) return;
     is_writing_ = true;
     written_at_ = Clock::now();
     asio::async_write(stream_, asio::buffer(batch_),
@@ -246,13 +320,15 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     is_writing_ = false;
     if (is_closed_) return;
     if (failed) return close(stream_error(failed, "cannot write to the peer"));
+    if (ends_after_write_) return close(parted());
     written_at_ = Clock::now();
     write_next();
   }
 
   void schedule_tick() {
-    const std::uint32_t shortest = std::min(
-        {timeouts_.handshake_timeout_ms, timeouts_.idle_timeout_ms, timeouts_.keepalive_ms});
+    const std::uint32_t shortest =
+        std::min({timeouts_.handshake_timeout_ms, timeouts_.idle_timeout_ms, timeouts_.keepalive_ms,
+                  timeouts_.unused_ms});
     timer_.expires_after(std::chrono::milliseconds(std::clamp(shortest / 4, 5u, 1000u)));
     timer_.async_wait([self = shared_from_this()](const error_code& cancelled) {
       if (!cancelled && !self->is_closed_) self->on_tick();
@@ -260,19 +336,20 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   }
 
   void on_tick() {
-    if (!is_open_ && has_passed(opened_at_, timeouts_.handshake_timeout_ms)) {
+    if (!is_open() && has_passed(opened_at_, timeouts_.handshake_timeout_ms)) {
       return close(fail(Errc::timed_out, "the peer did not complete the handshake in time"));
     }
-    if (is_open_ && has_passed(received_at_, timeouts_.idle_timeout_ms)) {
+    if (is_open() && has_passed(received_at_, timeouts_.idle_timeout_ms)) {
       return close(fail(Errc::timed_out, "nothing was received from the peer for too long"));
     }
-    if (is_writing_ && has_passed(written_at_, timeouts_.idle_timeout_ms)) {
+    if ((is_writing_ && has_passed(written_at_, timeouts_.idle_timeout_ms)) ||
+        control_.size() > kFrameBytesMax) {
       return close(fail(Errc::timed_out, "the peer does not read what is sent to it"));
     }
-    if (is_open_ && !is_writing_ && has_passed(written_at_, timeouts_.keepalive_ms)) {
-      queue_.push_control(FrameKind::ping, {});
-      write_next();
+    if (is_open() && !is_writing_ && has_passed(written_at_, timeouts_.keepalive_ms)) {
+      send_control(FrameKind::ping, {});
     }
+    if (is_open() && has_passed(used_at_, timeouts_.unused_ms)) handler_->on_unused();
     schedule_tick();
   }
 
@@ -281,17 +358,25 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   asio::ssl::stream<tcp::socket> stream_;
   asio::steady_timer timer_{io_};
   const LinkTimeouts timeouts_;
-  FrameQueue queue_;
+  FrameQueue* queue_ = nullptr;
+  std::optional<Join> join_;
   const CertificateJudge judge_ = [this](BytesView der) { return judge(der); };
   std::shared_ptr<LinkHandler> handler_;
   Clock::time_point opened_at_ = Clock::now();
   Clock::time_point received_at_ = opened_at_;
   Clock::time_point written_at_ = opened_at_;  // start of the current write, or end of the last one
+  Clock::time_point used_at_;                  // last message in either direction
   std::atomic<bool> is_wake_posted_ = false;
   bool is_closed_ = false;
   bool is_secured_ = false;
-  bool is_open_ = false;
+  bool has_stream_ = false;
+  bool is_old_ = false;
   bool is_writing_ = false;
+  bool is_leaving_ = false;
+  bool has_said_bye_ = false;
+  bool has_heard_bye_ = false;
+  bool ends_after_write_ = false;
+  Bytes control_;  // whole frames
   Bytes batch_;
   std::array<std::uint8_t, kReadBytes> read_buffer_{};
   std::array<std::uint8_t, kFrameHeaderBytes> header_bytes_{};
@@ -308,15 +393,13 @@ struct MeshLoop::State {
   asio::executor_work_guard<asio::io_context::executor_type> work = asio::make_work_guard(io);
   std::optional<asio::ssl::context> tls;
   LinkTimeouts timeouts;
-  QueueCaps caps;
+  Relay* relay = nullptr;
   tcp::acceptor acceptor{io};
   MakeHandler make_accepted;
   std::deque<std::weak_ptr<TlsLink>> unproven;
   std::thread thread;
 
-  std::shared_ptr<TlsLink> new_link() {
-    return std::make_shared<TlsLink>(io, *tls, timeouts, caps);
-  }
+  std::shared_ptr<TlsLink> new_link() { return std::make_shared<TlsLink>(io, *tls, timeouts); }
 
   void accept_next() {
     auto link = new_link();
@@ -334,7 +417,7 @@ struct MeshLoop::State {
     make_room();
     if (auto handler = make_accepted(link)) {
       unproven.push_back(link);
-      link->accept(std::move(handler));
+      link->accept(std::move(handler), *relay);
     }
     accept_next();
   }
@@ -361,20 +444,19 @@ struct MeshLoop::State {
 MeshLoop::MeshLoop() : state_(std::make_unique<State>()) {}
 MeshLoop::~MeshLoop() { ASSERT(!state_->thread.joinable()); }
 
-Result<void> MeshLoop::use_identity(const TlsIdentity& identity, const LinkTimeouts& timeouts,
-                                    const QueueCaps& caps) {
+Result<void> MeshLoop::use_identity(const TlsIdentity& identity, const LinkTimeouts& timeouts) {
   TRY(SslContextHandle context, mesh_tls_context(identity));
   state_->tls.emplace(context.release());
   state_->timeouts = timeouts;
-  state_->caps = caps;
   return ok();
 }
 
 Result<std::uint16_t> MeshLoop::listen(const std::string& address, std::uint16_t port,
-                                       MakeHandler make) {
+                                       MakeHandler make, Relay& relay) {
   ASSERT(state_->tls.has_value());
   TRY(const std::uint16_t bound, listen_on(state_->acceptor, address, port));
   state_->make_accepted = std::move(make);
+  state_->relay = &relay;
   state_->accept_next();
   return bound;
 }
@@ -401,12 +483,14 @@ void MeshLoop::after(std::uint64_t delay_ms, std::function<void()> work) {
   state_->after(delay_ms, std::move(work));
 }
 
-void MeshLoop::dial(const std::string& host, std::uint16_t port, MakeHandler make) {
+std::shared_ptr<Link> MeshLoop::dial(const std::string& host, std::uint16_t port,
+                                     const MakeHandler& make, const std::optional<Join>& join) {
   ASSERT(state_->tls.has_value());
   auto link = state_->new_link();
   auto handler = make(link);
   ASSERT(handler != nullptr);
-  link->dial(host, port, std::move(handler));
+  link->dial(host, port, std::move(handler), join);
+  return link;
 }
 
 }  // namespace baolian::net

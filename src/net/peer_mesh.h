@@ -1,5 +1,4 @@
-/// The peer mesh: one TLS 1.3 connection to each registered node, with frames by class in both
-/// directions.
+/// The peer mesh: TLS 1.3 links between registered nodes, with frames by class in both directions.
 ///
 /// Only the registry decides who may connect. TLS keys are pinned: a connection with an unknown key
 /// is closed during the handshake, before any of its frames is parsed. Then both sides send a
@@ -7,11 +6,14 @@
 /// the peer's HELLO. A peer counts as connected only when both HELLOs are verified, because under
 /// TLS 1.3 a client's handshake succeeds before the server has checked its certificate.
 ///
-/// Observers dial validators; among nodes of the same kind, the one with the lower consensus key
-/// dials. So there is one connection per pair. A node that was away for long may have another
-/// picture of the kinds: without a connection for some time, the other side dials too. A new
-/// connection that gets this far replaces an older one of the same peer, which may have failed
-/// unnoticed.
+/// A link with a validator at one end stands. Observers dial validators; of two validators, the one
+/// with the lower consensus key dials. A node that was away for long may have another picture of
+/// the kinds: without a link for some time, the other side dials too. A new link replaces an older
+/// one of the same peer, which may have failed unnoticed.
+///
+/// A link between observers opens on demand, and closes when it is unused. The validators' rosters
+/// (roster.h) tell who is present. An observer that cannot reach an address asks a relay (relay.h).
+/// Links to nodes of release 0.4 stand, and so do all links while such validators send no rosters.
 ///
 /// Rules: RULES.md L5 (HELLO), M2 and M3 (limits, classes, bans).
 #pragma once
@@ -28,6 +30,8 @@
 #include "net/frame_queue.h"
 #include "net/hello.h"
 #include "net/mesh_link.h"
+#include "net/relay.h"
+#include "net/roster.h"
 #include "net/tls_identity.h"
 
 namespace baolian::net {
@@ -39,7 +43,7 @@ enum class PeerKind : std::uint8_t { validator = 1, observer = 2 };
 
 struct PeerConfig {
   PeerIndex index = 0;    ///< unique in the list
-  std::string host = {};  ///< name or IP address; empty: the mesh never dials this peer
+  std::string host = {};  ///< name or IP address; empty: only relays lead to this peer
   std::uint16_t port = 0;
   Hash tls_pin = {};             ///< SHA-256 of the SubjectPublicKeyInfo, see mesh_pin()
   PublicKey consensus_key = {};  ///< signs its HELLO
@@ -65,9 +69,12 @@ struct MeshTimes {
   LinkTimeouts link;
   std::uint32_t redial_min_ms = 50;  ///< doubles with each failure, with jitter
   std::uint32_t redial_max_ms = 2000;
-  std::uint32_t other_side_ms = 10'000;  ///< without a connection: then the other side dials too
-  std::uint32_t farewell_ms = 10'000;    ///< in which a removed peer gets the block that removed it
-  std::uint32_t ban_min_ms = 1000;       ///< doubles with each ban of the peer
+  std::uint32_t relay_after_ms = 250;      ///< without an answer from the peer's address
+  std::uint32_t direct_again_ms = 30'000;  ///< between tries to make a standing link direct
+  std::uint32_t roster_gap_ms = 250;       ///< between two changes of the own roster
+  std::uint32_t other_side_ms = 10'000;    ///< without a connection: then the other side dials too
+  std::uint32_t farewell_ms = 10'000;  ///< in which a removed peer gets the block that removed it
+  std::uint32_t ban_min_ms = 1000;     ///< doubles with each ban of the peer
   std::uint32_t ban_max_ms = 600000;
   std::uint32_t ban_memory_ms = 3600000;  ///< time without a ban that resets it to ban_min_ms
 };
@@ -81,6 +88,22 @@ struct MeshCounters {
   std::uint64_t bans = 0;
   std::uint64_t connects = 0;
   std::uint64_t disconnects = 0;
+  std::uint64_t refused_joins = 0;    ///< by this node, at the limits of its relay
+  std::uint64_t relayed_streams = 0;  ///< that this node joins now
+};
+
+/// Whether and how this node reaches a peer.
+struct PeerReach {
+  PeerIndex index = 0;
+  bool is_standing = false;  ///< false: its link opens on demand
+  bool is_linked = false;
+  /// It is linked; or its link opens on demand, the rosters list it, and the last try did not fail.
+  bool is_present = false;
+  bool is_old = false;                 ///< it ran release 0.4 when it was last present
+  std::optional<PeerIndex> relay{};    ///< of its link
+  std::optional<Sighting> sighting{};  ///< by the rosters
+
+  bool operator==(const PeerReach&) const = default;
 };
 
 struct PeerStatus {
@@ -104,20 +127,26 @@ struct MeshCallbacks {
   std::function<void(PeerIndex, MessageClass, Bytes)> on_frame;
   /// Called once for each on_connected, also during stop().
   std::function<void(PeerIndex)> on_disconnected;
+  /// A peer came or went, or it has another process or announcement. The frames that waited for an
+  /// absent peer are dropped. So a link that fails makes its peer absent, and one that closes
+  /// because it is unused does not.
+  std::function<void(const PeerReach&)> on_presence;
   /// For logs: why a connection failed or ended. Without a peer if the key was unknown.
   std::function<void(std::optional<PeerIndex>, const Error&)> on_problem;
 };
 
 struct MeshConfig {
   ChainId chain_id;
-  PeerKind kind = PeerKind::validator;  ///< of this node
-  std::string listen_address = "127.0.0.1";
-  std::uint16_t listen_port = 0;  ///< 0 = any free one, see bound_port()
+  PeerKind kind = PeerKind::validator;       ///< of this node
+  std::size_t rosters_needed = 1;            ///< more than the validators that may lie
+  std::string listen_address = "127.0.0.1";  ///< empty: this node does not listen
+  std::uint16_t listen_port = 0;             ///< 0 = any free one, see bound_port()
   TlsIdentity identity;
   std::vector<PeerConfig> peers;
   MeshTimes times;
   QueueCaps queue_caps;
-  std::uint64_t jitter_seed = 0;  ///< of the redial jitter
+  RelayLimits relay_limits;
+  std::uint64_t jitter_seed = 0;  ///< of the redial jitter and the choice of relays
 };
 
 /// Threads:   one of its own, on which all callbacks run. All functions are thread-safe, but stop()
@@ -143,13 +172,17 @@ class PeerMesh {
   /// Replaces the list of peers and this node's own kind, also while the mesh runs. Peers that are
   /// missing are refused, and disconnected after farewell_ms. An index never passes to another
   /// node.
-  void set_peers(PeerKind own, std::vector<PeerConfig> peers);
+  void set_peers(PeerKind own, std::vector<PeerConfig> peers, std::size_t rosters_needed = 1);
+  void announce(const Announcement& own);
   void start();
   /// Closes all connections (calling on_disconnected) and ends the thread. Safe to call again.
   void stop();
 
-  /// Never blocks. Requires: frame != nullptr.
+  /// Only over an existing link. Never blocks. Requires: frame != nullptr.
   SendOutcome send(PeerIndex peer, MessageClass message_class, Frame frame);
+  /// The same, but it opens a link to a present peer. The frame waits for about the time of a
+  /// handshake.
+  SendOutcome open_and_send(PeerIndex peer, MessageClass message_class, Frame frame);
   /// Sends to all connected validators. Returns: how many queues accepted the frame.
   std::size_t broadcast(MessageClass message_class, const Frame& frame);
   /// Closes the connection to a peer, if there is one. The reasons malformed and invalid_signature
@@ -158,6 +191,7 @@ class PeerMesh {
 
   /// Ascending by index.
   std::vector<PeerIndex> connected() const;
+  std::vector<PeerReach> reach() const;
   std::vector<PeerStatus> peers() const;
   MeshCounters counters() const;
 

@@ -58,7 +58,9 @@ int select_protocol(std::string_view wanted, bool mandatory, const unsigned char
 
 int select_mesh_protocol(SSL*, const unsigned char** out, unsigned char* out_size,
                          const unsigned char* offered, unsigned int offered_size, void*) {
-  return select_protocol(kMeshProtocol, true, out, out_size, offered, offered_size);
+  const int newest = select_protocol(kMeshProtocol, true, out, out_size, offered, offered_size);
+  if (newest == SSL_TLSEXT_ERR_OK) return newest;
+  return select_protocol(kOldMeshProtocol, true, out, out_size, offered, offered_size);
 }
 
 int select_http_protocol(SSL*, const unsigned char** out, unsigned char* out_size,
@@ -111,8 +113,11 @@ Result<void> use_identity(SSL_CTX* context, const TlsIdentity& identity) {
 Result<SslContextHandle> mesh_tls_context(const TlsIdentity& identity) {
   TRY(SslContextHandle context, plain_context());
   TRY(use_identity(context.get(), identity));
-  Bytes offer{static_cast<std::uint8_t>(kMeshProtocol.size())};
-  append(offer, as_bytes(kMeshProtocol));
+  Bytes offer;
+  for (const std::string_view protocol : {kMeshProtocol, kOldMeshProtocol}) {
+    offer.push_back(static_cast<std::uint8_t>(protocol.size()));
+    append(offer, as_bytes(protocol));
+  }
   if (SSL_CTX_set1_sigalgs_list(context.get(), "ed25519") != 1 ||
       SSL_CTX_set1_groups_list(context.get(), "X25519") != 1 ||
       SSL_CTX_set_alpn_protos(context.get(), offer.data(),
@@ -151,11 +156,11 @@ Result<void> set_certificate_judge(ssl_st* connection, const CertificateJudge* j
   return ok();
 }
 
-bool speaks_mesh_protocol(const ssl_st* connection) {
+std::string_view agreed_protocol(const ssl_st* connection) {
   const unsigned char* chosen = nullptr;
   unsigned int size = 0;
   SSL_get0_alpn_selected(connection, &chosen, &size);
-  return chosen != nullptr && as_text({chosen, size}) == kMeshProtocol;
+  return as_text({chosen, size});
 }
 
 }  // namespace baolian::net

@@ -14,8 +14,9 @@ namespace baolian::net {
 /// Beast reads only 512 bytes at a time into a buffer that has no spare room.
 inline constexpr std::size_t kTlsRecordBytes = 16'384;
 
-/// For ALPN.
-inline constexpr std::string_view kMeshProtocol = "baolian/2";
+/// For ALPN. Release 0.4 speaks only the old one, which has no rosters and relays.
+inline constexpr std::string_view kMeshProtocol = "baolian/3";
+inline constexpr std::string_view kOldMeshProtocol = "baolian/2";
 
 /// Decides whether a peer's certificate is acceptable. Called during the handshake, after OpenSSL
 /// has parsed the certificate and before any application data. The rest of the handshake proves
@@ -38,7 +39,7 @@ Result<SslContextHandle> https_client_tls_context();
 /// live until the handshake is complete. Returns: Errc::tls_failed.
 Result<void> set_certificate_judge(ssl_st* connection, const CertificateJudge* judge);
 
-/// Whether both sides agreed on kMeshProtocol.
-bool speaks_mesh_protocol(const ssl_st* connection);
+/// What both sides agreed on by ALPN; empty if nothing.
+std::string_view agreed_protocol(const ssl_st* connection);
 
 }  // namespace baolian::net

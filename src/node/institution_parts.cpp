@@ -177,7 +177,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
   ClaimantIndex claimants{*local};
   Readiness readiness{config.institution,
                       {connected, send, [this] { return chain.certified_height(); },
-                       std::bind_front(&Reconciler::on_online, &reconciler)}};
+                       std::bind_front(&Reconciler::on_online, &reconciler),
+                       std::bind_front(&MeshTransport::announcements, &mesh)}};
   PseudonymAgent pseudonyms{services, reconciler, peers,
                             std::bind_front(&Monitor::set_problem, &monitor)};
   Flags flags{*local};
@@ -208,7 +209,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
                     flags,
                     risk_rules,
                     tasks};
-  Presence presence{services};
+  Presence presence{services, std::bind_front(&MeshTransport::announce, &mesh)};
   ConsentMatcher matcher{services};
   PreviewDesk preview_desk{services, *contents};
   BureauDesk bureau_desk{services,

@@ -497,7 +497,9 @@ void Node::State::run() {
                                                     services.reconciler, services.peers});
   mesh->set_connection_handler(
       std::bind_front(&InstitutionParts::on_connection, institution.get()));
-  mesh->set_hello_handler(std::bind_front(on_node_connected, std::cref(services)));
+  mesh->set_release_handler([&services](const PublicKey& node, bool is_old) {
+    keep_reads_format_4(services, node, !is_old);
+  });
   replica->start(*mesh);
   mesh->start(std::bind_front(&Peers::on_message, &services.peers));
   monitor->set_directory_confirmed(!is_unconfirmed);
@@ -683,7 +685,8 @@ void Node::watch() {
 Node::Sync Node::sync() const {
   const Replica::Status now = state_->replica->status();
   Sync out{now.transfer, now.consensus.executed, now.consensus.highest_seen};
-  for (const auto& peer : state_->mesh->peers()) out.connected_peers += peer.connected ? 1U : 0U;
+  for (const auto& peer : state_->mesh->peers())
+    out.connected_peers += peer.reach.is_present ? 1U : 0U;
   return out;
 }
 

@@ -49,7 +49,7 @@ TEST_CASE("frame header: little-endian length, kind, checked before anything is 
   CHECK(back->kind == FrameKind::proposal);
 
   CHECK(parse_frame_header(*from_hex("0000400001"), kFrameBytesMax).has_value());
-  CHECK(parse_frame_header(*from_hex("0000000009"), kFrameBytesMax).error().code ==
+  CHECK(parse_frame_header(*from_hex("000000000d"), kFrameBytesMax).error().code ==
         Errc::not_canonical);
   const auto too_large = parse_frame_header(*from_hex("0100400001"), kFrameBytesMax);
   CHECK(too_large.error().code == Errc::limit_exceeded);
@@ -71,16 +71,14 @@ TEST_CASE("consensus M3: classes leave by priority, in order within one", "[net]
   queue.push(MessageClass::votes, frame_of("v1"));
   queue.push(MessageClass::view_change, frame_of("c1"));
   queue.push(MessageClass::votes, frame_of("v2"));
-  queue.push_control(FrameKind::ping, {});
   const auto got = drain(queue);
-  REQUIRE(got.size() == 7);
-  CHECK(got[0].first == FrameKind::ping);
-  CHECK(got[1].second == to_bytes("v1"));
-  CHECK(got[2].second == to_bytes("v2"));
-  CHECK(got[3].second == to_bytes("c1"));
-  CHECK(got[4].second == to_bytes("p1"));
-  CHECK(got[5].second == Bytes(100'000, 9));
-  CHECK(got[6].second == to_bytes("t1"));
+  REQUIRE(got.size() == 6);
+  CHECK(got[0].second == to_bytes("v1"));
+  CHECK(got[1].second == to_bytes("v2"));
+  CHECK(got[2].second == to_bytes("c1"));
+  CHECK(got[3].second == to_bytes("p1"));
+  CHECK(got[4].second == Bytes(100'000, 9));
+  CHECK(got[5].second == to_bytes("t1"));
 }
 
 TEST_CASE("frame queue: small frames go between the pieces of a large one", "[net][frame]") {
@@ -182,12 +180,12 @@ TEST_CASE("frame queue: empty frames are not free, large ones are refused", "[ne
         SendOutcome::refused_too_large);
 }
 
-TEST_CASE("frame queue: after the end nothing is taken and the rest counts as dropped",
-          "[net][frame]") {
+TEST_CASE("frame queue: what is cleared counts as dropped", "[net][frame]") {
   FrameQueue queue({});
   queue.push(MessageClass::votes, sized(10));
-  queue.close();
-  CHECK(queue.push(MessageClass::votes, sized(10)) == SendOutcome::not_connected);
+  CHECK_FALSE(queue.empty());
+  queue.clear();
+  CHECK(queue.empty());
   CHECK(queue.counters()[0].dropped_frames == 1);
   Bytes batch;
   CHECK_FALSE(queue.gather(batch));

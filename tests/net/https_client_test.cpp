@@ -35,9 +35,9 @@ net::HttpsClient client_of(const net::HttpsServer& server, const Hash& fingerpri
 }
 
 /// Passes bytes between one client and a server until it is cut.
-class Relay {
+class Forwarder {
  public:
-  explicit Relay(std::uint16_t server_port) {
+  explicit Forwarder(std::uint16_t server_port) {
     listener_ = socket(AF_INET, SOCK_STREAM, 0);
     sockaddr_in address = loopback(0);
     REQUIRE(bind(listener_, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0);
@@ -47,14 +47,14 @@ class Relay {
     port_ = ntohs(address.sin_port);
     thread_ = std::thread([this, server_port] { pass(server_port); });
   }
-  ~Relay() {
+  ~Forwarder() {
     cut();
     shutdown(listener_, SHUT_RDWR);
     thread_.join();
     close(listener_);
   }
-  Relay(const Relay&) = delete;
-  Relay& operator=(const Relay&) = delete;
+  Forwarder(const Forwarder&) = delete;
+  Forwarder& operator=(const Forwarder&) = delete;
 
   std::uint16_t port() const { return port_; }
   void cut() const { is_cut_ = true; }
@@ -169,7 +169,7 @@ TEST_CASE("https client: what may have been carried out is not sent again", "[ne
         held.push_back(responder);
         ++writes;
       });
-  const Relay relay(server->bound_port());
+  const Forwarder relay(server->bound_port());
   net::HttpsClient client(
       {.host = "127.0.0.1", .port = relay.port(), .certificate_fingerprint = fingerprint});
   REQUIRE(client.request("GET", "/").has_value());
@@ -206,7 +206,7 @@ TEST_CASE("https client: a deadline ends an answer that still moves", "[net][htt
       start(server, {}, [](const net::HttpRequest&, const net::Responder& responder) {
         responder.respond({.body = std::string(200'000, 'x')});
       });
-  const Relay relay(server->bound_port());
+  const Forwarder relay(server->bound_port());
   net::HttpsClient client(
       {.host = "localhost", .port = relay.port(), .certificate_fingerprint = fingerprint});
   const auto now = [] { return std::chrono::steady_clock::now(); };

@@ -7,16 +7,18 @@
 
 namespace baolian::test {
 
-crypto::Secret seed_of(std::uint8_t number) {
+crypto::Secret seed_of(unsigned number) {
   crypto::initialize();
-  return crypto::Secret::copy_of(Bytes(32, number));
+  Bytes seed(32, static_cast<std::uint8_t>(number));
+  seed[0] ^= static_cast<std::uint8_t>(number >> 8);
+  return crypto::Secret::copy_of(seed);
 }
 
 ChainId chain_of(std::uint8_t number) { return ChainId::from(Bytes(32, number)); }
 
-Keys::Keys(std::uint8_t number) : signer(crypto::make_ed25519_signer(seed_of(number))) {
+Keys::Keys(unsigned number) : signer(crypto::make_ed25519_signer(seed_of(number))) {
   // A TLS key of its own, made from another seed than the consensus key.
-  auto made = net::mesh_identity(seed_of(static_cast<std::uint8_t>(number + 100)));
+  auto made = net::mesh_identity(seed_of(number + 1000));
   REQUIRE(made.has_value());
   identity = std::move(*made);
   pin = *net::certificate_pin(identity.certificate_der);
@@ -35,7 +37,12 @@ MeshNode::MeshNode(const Keys& own, const std::vector<Peer>& peers, Setup setup)
   config.identity = own.identity.clone();
   config.times = setup.times;
   config.queue_caps = setup.caps;
+  if (!setup.listens) config.listen_address.clear();
+  config.rosters_needed = setup.rosters_needed;
+  config.relay_limits = setup.relay_limits;
+  config.jitter_seed = own.pin.bytes[0];
   for (std::size_t i = 0; i < peers.size(); ++i) {
+    if (peers[i].keys == &own) continue;
     net::PeerConfig peer;
     peer.index = static_cast<net::PeerIndex>(i);
     peer.tls_pin = peers[i].keys->pin;
@@ -63,6 +70,9 @@ MeshNode::MeshNode(const Keys& own, const std::vector<Peer>& peers, Setup setup)
   };
   callbacks.on_disconnected = [this, record](net::PeerIndex peer) {
     record([&] { ++seen_.disconnects[peer]; });
+  };
+  callbacks.on_presence = [this, record](const net::PeerReach& peer) {
+    record([&] { seen_.absences[peer.index] += peer.is_present ? 0 : 1; });
   };
   callbacks.on_frame = [this, record](net::PeerIndex peer, net::MessageClass message_class,
                                       Bytes content) {
@@ -113,9 +123,9 @@ bool connect_fully(RawTls& raw, const RawHandshake& handshake) {
   if (!say_hello(raw, handshake)) return false;
   const auto hello = raw.read_frame();
   if (!hello || hello->kind != net::FrameKind::hello) return false;
+  if (!raw.write_frame(net::FrameKind::welcome, {})) return false;
   const auto welcome = raw.read_frame();
-  if (!welcome || welcome->kind != net::FrameKind::welcome) return false;
-  return raw.write_frame(net::FrameKind::welcome, {});
+  return welcome && welcome->kind == net::FrameKind::welcome;
 }
 
 net::Frame frame_of(std::string_view text) { return std::make_shared<const Bytes>(to_bytes(text)); }

@@ -18,12 +18,12 @@ namespace baolian::test {
 
 inline constexpr std::chrono::seconds kDeadline{20};
 
-crypto::Secret seed_of(std::uint8_t number);
+crypto::Secret seed_of(unsigned number);
 ChainId chain_of(std::uint8_t number);
 
 /// The keys of one institution's node.
 struct Keys {
-  explicit Keys(std::uint8_t number);
+  explicit Keys(unsigned number);
   std::unique_ptr<crypto::Signer> signer;
   net::TlsIdentity identity;
   Hash pin;
@@ -40,6 +40,7 @@ struct Seen {
   std::map<net::PeerIndex, int> connects;
   std::map<net::PeerIndex, int> disconnects;
   std::map<net::PeerIndex, net::Hello> hellos;
+  std::map<net::PeerIndex, int> absences;
   std::vector<ReceivedFrame> frames;
   std::vector<std::pair<std::optional<net::PeerIndex>, Error>> problems;
 
@@ -50,7 +51,7 @@ struct Seen {
 class MeshNode {
  public:
   struct Peer {
-    const Keys* keys;
+    const Keys* keys;  ///< the node's own: skipped
     net::PeerKind kind = net::PeerKind::validator;
   };
   struct Setup {
@@ -61,6 +62,9 @@ class MeshNode {
     net::QueueCaps caps;
     std::function<Result<void>(net::PeerIndex, const net::Hello&)> judge_hello;
     std::uint64_t boot_counter = 1;
+    bool listens = true;
+    std::size_t rosters_needed = 1;
+    net::RelayLimits relay_limits;
   };
 
   MeshNode(const Keys& own, const std::vector<Peer>& peers, Setup setup);

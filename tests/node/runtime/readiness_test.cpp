@@ -14,6 +14,7 @@ const auto kHospital = numbered<InstitutionId>(2);
 /// An insurer's node at height 1,000 and what it sent.
 struct Insurer {
   std::set<InstitutionId> connected;
+  std::map<InstitutionId, net::Announcement> announcements;
   std::size_t questions = 0;
   Readiness readiness{kSelf,
                       {[this] { return connected; },
@@ -22,12 +23,41 @@ struct Insurer {
                          REQUIRE(message.front() == kReadinessQuestion);
                          ++questions;
                        },
-                       [] { return Height{1'000}; }}};
+                       [] { return Height{1'000}; }, [](const InstitutionId&) {},
+                       [this] { return announcements; }}};
 
   void answer(std::uint64_t height, TimeMs now) {
     readiness.on_answer(kHospital, encode(ReadinessAnswer{{}, Height{height}}), now);
   }
 };
+
+TEST_CASE("a node without a standing link is not asked, and ready by the rosters",
+          "[node][readiness]") {
+  Insurer insurer;
+  insurer.connected = {kHospital};
+  const auto since_after = [&](bool is_caught_up, std::uint64_t now) {
+    insurer.announcements[kHospital] = {4, is_caught_up};
+    insurer.readiness.work(TimeMs{now});
+    return insurer.readiness.since(kHospital);
+  };
+  CHECK(since_after(false, 10'000) == std::nullopt);
+  CHECK(since_after(true, 11'000) == TimeMs{11'000});
+  CHECK(since_after(true, 12'000) == TimeMs{11'000});
+  CHECK(since_after(false, 13'000) == std::nullopt);  // a new process
+  CHECK(insurer.readiness.protocol_version_max(kHospital) == 4);
+  CHECK(insurer.questions == 0);
+}
+
+TEST_CASE("a node has caught up when it is close to the height that it was told",
+          "[node][readiness]") {
+  const std::uint64_t told = GENERATE(1'064U, 1'065U);
+  Insurer insurer;
+  insurer.connected = {kHospital};
+  insurer.readiness.work(TimeMs{10'000});
+  CHECK_FALSE(insurer.readiness.has_caught_up());
+  insurer.answer(told, TimeMs{10'100});
+  CHECK(insurer.readiness.has_caught_up() == (told == 1'064));
+}
 
 TEST_CASE("a node is ready when it is connected and has read the missed blocks",
           "[node][readiness]") {

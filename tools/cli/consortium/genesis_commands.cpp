@@ -15,6 +15,7 @@
 #include "node/runtime/founding/first_genesis.h"
 #include "node/runtime/founding/institution_directory.h"
 #include "node/runtime/founding/pseudonym_keys.h"
+#include "node/runtime/mesh/shared_relays.h"
 
 namespace baolian::cli {
 namespace {
@@ -51,10 +52,12 @@ json genesis_json(const ledger::Genesis& genesis) {
   const ledger::Members members = ledger::first_members(genesis);
   const ChainId chain = ledger::chain_id_of(genesis);
   json institutions = json::array();
+  std::multimap<InstitutionId, std::string> validators;
   for (const ledger::Institution& one : members.institutions()) {
     json nodes = json::array();
     for (const ledger::Node& node : one.nodes) {
       nodes.push_back({{"address", node.address}, {"votes", node.votes}});
+      if (node.votes) validators.emplace(one.id, node.address);
     }
     institutions.push_back({{"institution", one.id.hex()},
                             {"name", one.name},
@@ -67,21 +70,25 @@ json genesis_json(const ledger::Genesis& genesis) {
   for (const auto& id : genesis.evaluators) evaluators.push_back(members.institution(id)->name);
   json attestors = json::array();
   for (const auto kind : genesis.attestor_kinds) attestors.push_back(std::string(enum_name(kind)));
-  return {{"name", genesis.name},
-          {"evaluators", evaluators},
-          {"chain_id", chain.hex()},
-          {"fingerprint", genesis_fingerprint(genesis)},
-          {"created", genesis.created.value},
-          {"currency", genesis.currency},
-          {"minor_digits", genesis.minor_digits},
-          {"attestor_kinds", attestors},
-          {"person_id_systems", genesis.person_id_systems},
-          {"utc_offset_minutes", genesis.utc_offset_minutes},
-          {"protocol_version", members.epoch().protocol_version},
-          {"trust", crypto::trust_words(members.epoch())},
-          {"parameters", changed_parameters(members.epoch())},
-          {"institutions", institutions},
-          {"warnings", node::genesis_warnings(genesis)}};
+  return {
+      {"name", genesis.name},
+      {"evaluators", evaluators},
+      {"chain_id", chain.hex()},
+      {"fingerprint", genesis_fingerprint(genesis)},
+      {"created", genesis.created.value},
+      {"currency", genesis.currency},
+      {"minor_digits", genesis.minor_digits},
+      {"attestor_kinds", attestors},
+      {"person_id_systems", genesis.person_id_systems},
+      {"utc_offset_minutes", genesis.utc_offset_minutes},
+      {"protocol_version", members.epoch().protocol_version},
+      {"trust", crypto::trust_words(members.epoch())},
+      {"parameters", changed_parameters(members.epoch())},
+      {"institutions", institutions},
+      {"shared_relays",
+       node::shared_relays(validators, validators.size() - crypto::Quorum{validators.size()}.quorum(
+                                                               members.epoch().consensus_kind))},
+      {"warnings", node::genesis_warnings(genesis)}};
 }
 
 void print_genesis(const json& shown) {
@@ -105,6 +112,7 @@ void print_genesis(const json& shown) {
     }
   }
   fmt::print("{}", table.text());
+  fmt::print("every firewall allows: {}\n", input::printable(listed(shown["shared_relays"])));
   if (!shown["evaluators"].empty()) {
     fmt::print("pseudonym key holders: {}\n", input::printable(listed(shown["evaluators"])));
   }

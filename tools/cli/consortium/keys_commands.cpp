@@ -37,6 +37,7 @@ struct KeysNewOptions {
   std::string joins;
   std::map<std::string, std::string> passphrase_files;  ///< by administrator
   bool observes = false;
+  std::optional<std::uint16_t> mesh_port;
   bool fast_cost = false;
   bool test_cost = false;
 };
@@ -67,6 +68,8 @@ Result<json> new_keys(const KeysNewOptions& options) {
   node::NewInstitution wanted = options.wanted;
   TRY(wanted.plan.kinds, parse_kinds(options.kinds));
   wanted.plan.votes = !options.observes;
+  if (options.mesh_port || options.observes)
+    wanted.addresses.mesh_port = options.mesh_port.value_or(0);
   wanted.keystore_cost = options.test_cost   ? crypto::Keystore::Cost::test
                          : options.fast_cost ? crypto::Keystore::Cost::interactive
                                              : crypto::Keystore::Cost::moderate;
@@ -90,7 +93,8 @@ Result<json> new_keys(const KeysNewOptions& options) {
               {"profiles", files.profiles}};
 }
 
-void print_new_keys(const json& made) {
+void print_new_keys(json made) {
+  if (made["mesh"] == "") made["mesh"] = "no open port: the node only dials";
   print_filled(made,
                "keys of     {name}, region {region}\nmesh        {mesh}\nAPI         {api}\n"
                "public keys {card}\nfingerprint {fingerprint}\n\n"
@@ -121,7 +125,9 @@ void add_new_options(CLI::App& command, KeysNewOptions& options) {
       .add_option("--host", wanted.addresses.host,
                   "name or IP address at which other institutions reach the node")
       ->required();
-  command.add_option("--mesh-port", wanted.addresses.mesh_port, "for other nodes; default 7100")
+  command
+      .add_option("--mesh-port", options.mesh_port,
+                  "for other nodes; default 7100, and none for an observer")
       ->check(CLI::Range(1, 65535));
   command.add_option("--api-host", wanted.addresses.api_host,
                      "name or IP address for the own staff; default: --host");
@@ -130,7 +136,8 @@ void add_new_options(CLI::App& command, KeysNewOptions& options) {
   command.add_option("--listen", wanted.addresses.listen,
                      "IP address of this machine, if the hosts are names or another machine "
                      "forwards to it");
-  command.add_flag("--observer", options.observes, "the node does not vote");
+  command.add_flag("--observer", options.observes,
+                   "the node does not vote, and needs no open port");
   command.add_option("--joins", options.joins,
                      "genesis file of a running network that the institution joins by a vote");
   command

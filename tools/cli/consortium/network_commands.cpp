@@ -18,6 +18,7 @@ struct InitOptions {
   std::string chain_name;
   std::string consensus = "pbft";
   std::uint16_t base_port = 0;
+  bool observers_only_dial = false;
   std::size_t departments = 0;
   std::vector<std::string> institutions;
   std::vector<std::string> evaluators;
@@ -85,6 +86,7 @@ Result<nlohmann::json> init(const InitOptions& options) {
   plan.console_port = options.console_port;
   plan.evaluators = options.evaluators;
   plan.base_port = options.base_port;
+  plan.observers_only_dial = options.observers_only_dial;
   TRY(plan.consensus, parse_consensus(options.consensus));
   if (!options.chain_name.empty()) plan.chain_name = options.chain_name;
   plan.keystore_cost = options.test_cost          ? crypto::Keystore::Cost::test
@@ -159,6 +161,8 @@ void add_network_commands(CLI::App& app, Context& context) {
   add_version_option(*command);
   command->add_option("--evaluators", options->evaluators, kEvaluatorsHelp)->delimiter(',');
   command->add_option("--base-port", options->base_port, "first of the ports; default: free ones");
+  command->add_flag("--observers-only-dial", options->observers_only_dial,
+                    "observers get no address and no open port");
   command->add_option("--institution", options->institutions, "slug:name:kinds:vote|observe");
   command
       ->add_option("--departments", options->departments,

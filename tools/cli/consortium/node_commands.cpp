@@ -54,11 +54,19 @@ std::string peer_vote(const nlohmann::json& peer) {
   return exact_text_at(peer, "no_vote_because").empty() ? "yes" : "no";
 }
 
+std::string peer_link(const nlohmann::json& peer) {
+  std::string route = exact_text_at(peer, "route");
+  if (route == "relayed") return "via " + text_at(peer, "relay");
+  std::ranges::replace(route, '_', ' ');
+  return route.empty() || route == "none" ? "-" : input::printable(route);
+}
+
 void print_peers(const nlohmann::json& status) {
   const nlohmann::json peers = node::ranked_peers(status);
   fmt::print("{} of {} other nodes answer\n",
              std::count_if(peers.begin(), peers.end(), node::peer_answers), peers.size());
-  input::Table table({{"peer"}, {"connected"}, {"votes"}, {"height"}, {"clock"}, {"version"}});
+  input::Table table(
+      {{"peer"}, {"connected"}, {"votes"}, {"height"}, {"clock"}, {"version"}, {"link"}});
   for (const auto& peer : peers) {
     const bool is_connected = peer.value("connected", false);
     const bool answers = node::peer_answers(peer);
@@ -66,9 +74,12 @@ void print_peers(const nlohmann::json& status) {
                    answers        ? "yes"
                    : is_connected ? "silent"
                                   : "no",
-                   peer_vote(peer), peer_height(peer), peer_clock(peer), text_at(peer, "version")});
+                   peer_vote(peer), peer_height(peer), peer_clock(peer), text_at(peer, "version"),
+                   peer_link(peer)});
   }
   fmt::print("{}", table.text());
+  if (!status.contains("shared_relays")) return;
+  fmt::print("every firewall allows: {}\n", input::printable(listed(status["shared_relays"])));
 }
 
 /// Only those that have work or had an error.

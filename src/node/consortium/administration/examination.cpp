@@ -1,5 +1,7 @@
 #include "node/consortium/administration/examination.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <iterator>
@@ -133,9 +135,9 @@ Finding examine_peers(const json& status) {
     ++count;
     all_answer = all_answer && answers;
     if (count > kNamedPeersMax) continue;
-    missing +=
-        fmt::format("{}{} ({}{}{})", missing.empty() ? "" : "; ", text_at(peer, "name"),
-                    text_at(peer, "address"), why.empty() ? "" : ": ", input::printable(why));
+    missing += fmt::format("{}{} ({}{}{})", missing.empty() ? "" : "; ", text_at(peer, "name"),
+                           exact_text_at(peer, "address").empty() ? "-" : text_at(peer, "address"),
+                           why.empty() ? "" : ": ", input::printable(why));
   }
   const Words others = not_needed == 0
                            ? Words{}
@@ -176,6 +178,32 @@ Finding examine_peers(const json& status) {
             "those institutions",
             "如其他机构能连通，请检查本节点防火墙的出入规则；否则请通知上"
             "述机构"}};
+}
+
+Finding examine_links(const json& status) {
+  std::map<std::string, std::size_t> routes;
+  std::vector<std::string> blocked;
+  for (const json& peer : ranked_peers(status)) {
+    const std::string route = exact_text_at(peer, "route");
+    ++routes[route];
+    if (route == "blocked" && blocked.size() < kNamedPeersMax)
+      blocked.push_back(text_at(peer, "name"));
+  }
+  const Words found =
+      words("{} direct, {} relayed, {} on demand", "直连 {} 个，经中继 {} 个，按需连接 {} 个",
+            routes["direct"], routes["relayed"], routes["on_demand"]);
+  if (blocked.empty()) return {"links", found, {}};
+  const auto relays = status.value("shared_relays", std::vector<std::string>());
+  return {
+      "links",
+      found +
+          words("; running, but out of reach: {}", "；正在运行但无法连通：{}",
+                fmt::format("{}", fmt::join(blocked, ", "))) +
+          unnamed_peers(routes["blocked"]),
+      words(
+          "both firewalls must allow outgoing connections to {}; between validators, to each other",
+          "请双方在防火墙上放行到 {} 的出站连接；验证节点之间须能直连",
+          input::printable(fmt::format("{}", fmt::join(relays, ", "))))};
 }
 
 Finding examine_quorum(const json& status) {
@@ -367,8 +395,8 @@ Finding examine_readiness(const json& status) {
 std::vector<Finding> examine_status(const json& status) {
   std::vector<Finding> out;
   for (auto* const examine_one :
-       {examine_voting, examine_quorum, examine_peers, examine_lag, examine_clocks, examine_disk,
-        examine_certificate, examine_versions, examine_readiness}) {
+       {examine_voting, examine_quorum, examine_peers, examine_links, examine_lag, examine_clocks,
+        examine_disk, examine_certificate, examine_versions, examine_readiness}) {
     out.push_back(examine_one(status));
   }
   if (number_at(status, "evaluators") > 0) out.insert(out.end() - 1, examine_evaluators(status));

@@ -19,6 +19,10 @@
 namespace baolian::node {
 namespace {
 
+Words address_words(const std::string& address) {
+  return address.empty() ? Words{"no address", "无对外地址"} : words("{}", "{}", address);
+}
+
 using contracts::GovernanceChanges;
 using nlohmann::json;
 
@@ -89,12 +93,12 @@ void add_node_words(const contracts::GovernanceChanges& changes, const Governanc
                      : Words{};
     out.push_back(words("{} gets node {} at {}{}; it {}", "{}新增节点 {}（{}）{}；该节点{}",
                         view.institution_name(one.institution), short_key(one.node.consensus_key),
-                        one.node.address, instead, role));
+                        address_words(one.node.address), instead, role));
   }
   for (const auto& one : changes.nodes_changed) {
     out.push_back(
         words("node {} of {} is reached at {} and {}", "{1}的节点 {0} 地址为 {2}，{3}",
-              short_key(one.node), owner_of(one.node, view), one.address,
+              short_key(one.node), owner_of(one.node, view), address_words(one.address),
               one.votes ? Words{"votes", "参与共识"} : Words{"does not vote", "不参与共识"}));
   }
   for (const auto& one : changes.nodes_removed) {
@@ -266,7 +270,7 @@ std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
                         kind_words(one.kinds), one.members.size()));
     for (const ledger::Node& node : one.nodes) {
       out.push_back(words("  its node {} at {} {}", "其节点 {}（{}）{}",
-                          short_key(node.consensus_key), node.address,
+                          short_key(node.consensus_key), address_words(node.address),
                           node.votes
                               ? Words{"will vote once it has all blocks", "同步全部区块后参与共识"}
                               : Words{"observes", "只同步，不参与共识"}));

@@ -18,12 +18,20 @@ using contracts::ParameterId;
 /// No step of a claim is done in less on every line.
 constexpr std::uint64_t kShortestMs = 10'000;
 
+Result<void> check_reachable(const std::string& address, bool votes) {
+  if (!address.empty()) return check_node_address(address);
+  if (!votes) return ok();
+  return fail(Errc::bad_argument,
+              "a validator needs an address: set its mesh_listen, and propose --move-node first");
+}
+
 Result<void> check_addresses(const GovernanceChanges& changes) {
   for (const ledger::Institution& one : changes.added) {
-    for (const ledger::Node& node : one.nodes) TRY(check_node_address(node.address));
+    for (const ledger::Node& node : one.nodes) TRY(check_reachable(node.address, node.votes));
   }
-  for (const auto& one : changes.nodes_added) TRY(check_node_address(one.node.address));
-  for (const auto& one : changes.nodes_changed) TRY(check_node_address(one.address));
+  for (const auto& one : changes.nodes_added)
+    TRY(check_reachable(one.node.address, one.node.votes));
+  for (const auto& one : changes.nodes_changed) TRY(check_reachable(one.address, one.votes));
   return ok();
 }
 

@@ -117,7 +117,9 @@ Result<InstitutionKeys> make_keys(const InstitutionPlan& institution, const Netw
                                   Ports& ports) {
   TRY(const std::uint16_t mesh_port, ports.take());
   TRY(const std::uint16_t api_port, ports.take());
-  const std::string mesh = plan.host + ":" + std::to_string(mesh_port);
+  const std::string mesh = institution.votes || !plan.observers_only_dial
+                               ? plan.host + ":" + std::to_string(mesh_port)
+                               : "";
   const std::string api = plan.host + ":" + std::to_string(api_port);
   return make_institution_keys(institution, {mesh, api, mesh, api, plan.host},
                                FirstPersons::with_example_staff);

@@ -19,7 +19,8 @@ namespace baolian::node {
 struct NetworkPlan : GenesisTerms {
   std::string directory;  ///< must not exist or be empty
   std::string host = "127.0.0.1";
-  std::uint16_t base_port = 0;  ///< 0: use free ports
+  std::uint16_t base_port = 0;       ///< 0: use free ports
+  bool observers_only_dial = false;  ///< they get no address
   crypto::Keystore::Cost keystore_cost = crypto::Keystore::Cost::moderate;
   std::vector<InstitutionPlan> institutions;
   bool has_console = false;        ///< each node gets console_listen, each profile a login file

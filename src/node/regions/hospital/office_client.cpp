@@ -118,8 +118,7 @@ Result<OfficeReply> OfficeClient::post(const Region& home, const Request& reques
   TRY(Answer answer, read_response(response, home, request.commitment()));
   // Each release that sends the header reads format 4.
   const bool announces = net::find_header(response.headers, kBillFormatHeader).has_value();
-  if (response.status == 200 && announces != reads_format_4(services_, office.key))
-    keep_formats(services_, office.key, announces ? std::optional(KnownFormats()) : std::nullopt);
+  if (response.status == 200) keep_reads_format_4(services_, office.key, announces);
   connection.idle_since = std::chrono::steady_clock::now();
   const MutexLock hold(mutex_);
   if (idle_.size() < kIdleConnectionsMax) idle_.push_back(std::move(connection));

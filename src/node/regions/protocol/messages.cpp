@@ -8,7 +8,6 @@
 #include "ledger/evidence/evidence_facts.h"
 #include "ledger/json.h"
 #include "node/claims/hospital/discharges/bill_format.h"
-#include "node/runtime/mesh/known_formats.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -162,8 +161,7 @@ net::HttpResponse signed_response(const Answer& answer, const Commitment& commit
                                   const ChainId& home, const crypto::Signer& key) {
   SignedAnswer out{commitment, compact_text(ledger::to_json_form(answer))};
   out.signature = key.sign(answer_digest(out, home).view());
-  return {.body = compact_text(ledger::to_json_form(out)),
-          .headers = {{kBillFormatHeader, std::to_string(KnownFormats().bill)}}};
+  return {.body = compact_text(ledger::to_json_form(out)), .headers = {{kBillFormatHeader, "4"}}};
 }
 
 net::HttpResponse refusal_response(Refusal refusal, std::string_view reason) {

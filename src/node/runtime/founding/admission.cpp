@@ -36,7 +36,7 @@ Result<void> check_different(const std::vector<ledger::Institution>& institution
     }
     for (const ledger::Node& node : one.nodes) {
       const auto [owner, is_new] = owners.emplace(node.address, one.name);
-      if (is_new) continue;
+      if (is_new || node.address.empty()) continue;
       return fail(Errc::bad_argument, "the nodes of " + owner->second + " and " + one.name +
                                           " both have the address " + node.address +
                                           "; one of them must make its keys again");

@@ -101,7 +101,8 @@ Result<void> check_institution(const InstitutionCard& card) {
   alone.epoch.first_height = Height{1};
   alone.institutions = {card.institution};
   for (ledger::Node& node : alone.institutions.front().nodes) {
-    node.votes = true;  // so that its address is checked
+    if (!node.votes && node.address.empty()) node.address = card.api_address;
+    node.votes = true;  // a genesis needs a validator
     alone.epoch.validators.push_back(node.consensus_key);
   }
   std::sort(alone.epoch.validators.begin(), alone.epoch.validators.end());
@@ -177,7 +178,9 @@ Result<void> check_card(const InstitutionCard& card) {
   }
   if (card.institution.nodes.empty()) return bad_card(card, "it has no node");
   std::vector<std::string> addresses = {card.api_address};
-  for (const ledger::Node& node : card.institution.nodes) addresses.push_back(node.address);
+  for (const ledger::Node& node : card.institution.nodes) {
+    if (node.votes || !node.address.empty()) addresses.push_back(node.address);
+  }
   for (const std::string& address : addresses) {
     if (const auto checked = check_node_address(address); !checked) {
       return bad_card(card, checked.error().context);

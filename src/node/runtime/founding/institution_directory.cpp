@@ -32,6 +32,7 @@ bool is_ip_address(const std::string& host) {
 }
 
 std::string with_port(const std::string& host, std::uint16_t port) {
+  if (port == 0) return {};
   const bool is_ipv6 = host.contains(':');
   return (is_ipv6 ? "[" + host + "]" : host) + ":" + std::to_string(port);
 }
@@ -141,7 +142,7 @@ Result<NodeAddresses> plan_addresses(const AddressPlan& plan) {
                 "institutions reach this node");
   }
   for (const std::string& host : {plan.host, api_host}) {
-    if (check_node_address(with_port(host, plan.mesh_port))) continue;
+    if (check_node_address(with_port(host, plan.api_port))) continue;
     return fail(Errc::bad_argument, "'" + host +
                                         "' is no name and no IP address; ports have options of "
                                         "their own, --mesh-port and --api-port");
@@ -149,7 +150,9 @@ Result<NodeAddresses> plan_addresses(const AddressPlan& plan) {
   if (plan.mesh_port == plan.api_port) {
     return fail(Errc::bad_argument, "--mesh-port and --api-port must differ");
   }
-  const std::string& mesh_listen = plan.listen.empty() ? plan.host : plan.listen;
+  const std::string& mesh_listen = !plan.listen.empty()  ? plan.listen
+                                   : plan.mesh_port == 0 ? api_host
+                                                         : plan.host;
   const std::string& api_listen = plan.listen.empty() ? api_host : plan.listen;
   for (const std::string& address : {mesh_listen, api_listen}) {
     if (is_ip_address(address)) continue;

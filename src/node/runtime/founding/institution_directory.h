@@ -22,7 +22,7 @@ struct AddressPlan {
   std::string host = {};      ///< name or IP address at which other institutions reach the node
   std::string api_host = {};  ///< the same for the institution's own persons; empty: `host`
   std::string listen = {};  ///< IP address of the machine; empty: the hosts, which must then be one
-  std::uint16_t mesh_port = 7100;
+  std::uint16_t mesh_port = 7100;  ///< 0: the node has no address and does not listen
   std::uint16_t api_port = 7101;
 };
 /// Returns: Errc::bad_argument.

@@ -27,7 +27,7 @@ struct InstitutionPlan {
 
 /// Where a node is reached, and where it listens. All are host:port.
 struct NodeAddresses {
-  std::string mesh;  ///< in the genesis: other institutions connect to it
+  std::string mesh;  ///< in the genesis: other institutions connect to it; may be empty
   std::string api;   ///< in the profiles of the institution's own persons
   std::string mesh_listen;
   std::string api_listen;

@@ -34,11 +34,12 @@ data_directory = "data"
 genesis = "../../genesis.json"
 keystore = "node.keystore"
 passphrase_file = "passphrase"
-mesh_listen = "{}"
-api_listen = "{}"
 )";
-  std::string out = fmt::format(kText, keys.slug, keys.institution.id.hex(),
-                                keys.addresses.mesh_listen, keys.addresses.api_listen);
+  std::string out = fmt::format(kText, keys.slug, keys.institution.id.hex());
+  if (!keys.addresses.mesh_listen.empty()) {
+    out += fmt::format("mesh_listen = \"{}\"\n", keys.addresses.mesh_listen);
+  }
+  out += fmt::format("api_listen = \"{}\"\n", keys.addresses.api_listen);
   if (!keys.provider_codes.empty()) {
     out += "provider_codes = " + nlohmann::json(keys.provider_codes).dump() + "\n";
   }

@@ -38,7 +38,6 @@ enum WrappedMessageKind : std::uint8_t {
   kDeathsChangedReply = 0x53,
   kDeathReports = 0x54,
   kDeathReportsTaken = 0x55,
-  kKnownFormats = 0x56,
   kInvoiceSubmission = 0x58,
   kInvoiceTaken = 0x59,
   kInvoicesQuestion = 0x5A,

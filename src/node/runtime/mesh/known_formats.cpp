@@ -10,8 +10,14 @@
 namespace baolian::node {
 namespace {
 
-constexpr Table<PublicKey, KnownFormats> kAnnouncedFormats{256, "announced_formats",
-                                                           TableClass::transient};
+struct KnownFormats {
+  Version<1> version{};
+  std::uint8_t newest = 4;
+
+  FIELDS(KnownFormats){FIELD(newest, "format of products and bills that it reads")};
+};
+constexpr Table<PublicKey, KnownFormats> kKnownFormats{256, "announced_formats",
+                                                       TableClass::transient};
 /// One row, with the key zero.
 constexpr Table<Hash, ChainProducts> kChainProducts{257, "chain_products", TableClass::index};
 
@@ -22,15 +28,15 @@ ChainProducts chain_products(const Services& services) {
 }  // namespace
 
 bool reads_format_4(const Services& services, const PublicKey& key) {
-  const auto known = or_throw(services.store.get(kAnnouncedFormats, key));
-  return known && known->product >= 4 && known->bill >= 4;
+  const auto known = or_throw(services.store.get(kKnownFormats, key));
+  return known && known->newest >= 4;
 }
 
-void keep_formats(const Services& services, const PublicKey& key,
-                  const std::optional<KnownFormats>& announced) {
+void keep_reads_format_4(const Services& services, const PublicKey& key, bool reads) {
+  const auto known = services.store.get(kKnownFormats, key);
+  if (known && *known == (reads ? std::optional(KnownFormats()) : std::nullopt)) return;
   Changes changes;
-  announced ? changes.put(kAnnouncedFormats, key, *announced)
-            : changes.erase(kAnnouncedFormats, key);
+  reads ? changes.put(kKnownFormats, key, {}) : changes.erase(kKnownFormats, key);
   services.store.commit_later(std::move(changes));
 }
 
@@ -68,24 +74,6 @@ void keep_chain_products(const Services& services, ChainProducts found) {
   Changes changes;
   changes.put(kChainProducts, {}, found);
   services.store.commit_later(std::move(changes));
-}
-
-void listen_for_formats(const Services& services) {
-  services.peers.listen<KnownFormats>(
-      any_institution, [&services](const InstitutionId& from, const KnownFormats& announced) {
-        const auto home = services.members().home_of(announced.node);
-        if (home && home->id == from) keep_formats(services, announced.node, announced);
-      });
-}
-
-void announce_formats(const Services& services, const InstitutionId& to) {
-  services.send(to, encode(KnownFormats{.node = services.keys.consensus().public_key()}));
-}
-
-void on_node_connected(const Services& services, const InstitutionId& institution,
-                       const PublicKey& node) {
-  keep_formats(services, node, std::nullopt);
-  announce_formats(services, institution);
 }
 
 }  // namespace baolian::node

@@ -13,7 +13,6 @@
 #include "node/runtime/base/config.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/mesh/institution_messages.h"
-#include "node/runtime/mesh/report_pace.h"
 #include "replica/snapshot_messages.h"
 
 namespace baolian::node {
@@ -112,8 +111,8 @@ std::vector<net::Frame> frames_of(Bytes message, std::uint64_t number) {
   return out;
 }
 
-/// A process counts as running for this long after its last message. An idle observer may send
-/// nothing but its question for a report, at the pace of report_pace.h.
+/// A process counts as running for this long after its last message. On a standing link, each side
+/// asks for a report more often.
 constexpr std::uint64_t kAnswersMs = 10'000;
 
 bool is_of_consensus(MessageClass message_class) {
@@ -166,7 +165,11 @@ Result<std::unique_ptr<MeshTransport>> MeshTransport::create(Config config, Repl
   net::MeshConfig mesh;
   mesh.chain_id = ledger::chain_id_of(*config.genesis);
   mesh.kind = replica.is_validator() ? net::PeerKind::validator : net::PeerKind::observer;
-  mesh.listen_address = config.listen_host;
+  mesh.rosters_needed = out->rosters_needed(nodes);
+  const bool has_address = std::ranges::any_of(nodes, [&](const NetworkNode& one) {
+    return one.id == replica.self() && !one.node.address.empty();
+  });
+  mesh.listen_address = has_address || config.listen_port != 0 ? config.listen_host : "";
   mesh.listen_port = config.listen_port;
   TRY(mesh.identity, net::mesh_identity(config.keys->tls_seed()));
   mesh.jitter_seed = out->process_.bytes[0] + 256ULL * out->process_.bytes[1];
@@ -209,7 +212,24 @@ void MeshTransport::on_nodes_changed(const std::vector<NetworkNode>& nodes) {
   set_known(nodes);
   update_permission();
   mesh_->set_peers(replica_.is_validator() ? net::PeerKind::validator : net::PeerKind::observer,
-                   peer_configs(nodes));
+                   peer_configs(nodes), rosters_needed(nodes));
+}
+
+std::size_t MeshTransport::rosters_needed(const std::vector<NetworkNode>& nodes) const {
+  const ledger::Chain& chain = replica_.chain();
+  const auto validators = std::ranges::count_if(nodes, &NetworkNode::votes);
+  return 1 + crypto::Quorum{static_cast<std::size_t>(validators)}.lying_max(
+                 chain.epoch_at(chain.height().next()).consensus_kind);
+}
+
+void MeshTransport::on_presence(const net::PeerReach& peer) {
+  const Known node = (*known())[peer.index];
+  if (peer.is_present) {
+    on_release_(node.key, peer.is_old);
+  } else {
+    long_messages_.erase(peer.index);
+  }
+  on_connection_(node.institution);
 }
 
 net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
@@ -224,8 +244,6 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
   out.judge_hello = std::bind_front(&MeshTransport::judge, this);
   out.on_connected = [this](net::PeerIndex peer, const net::Hello& hello) {
     refusals_.on_connected(peer);
-    on_hello_((*known())[peer].institution, hello.node);
-    on_connection_((*known())[peer].institution);
     replica_.on_peer_epoch(peer, hello.last_vote.epoch);
     // The reason stays: two connections of a peer can both be judged before either is made.
     const std::string reason = judged_[peer];
@@ -238,10 +256,8 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
     if (replica_.is_silenced()) return;
     tell(peer, encode(NewestVote{{}, memory_.votes().newest((*known())[peer].key).message}));
   };
-  out.on_disconnected = [this](net::PeerIndex peer) {
-    links_.erase(peer);
-    on_connection_((*known())[peer].institution);
-  };
+  out.on_disconnected = [this](net::PeerIndex peer) { links_.erase(peer); };
+  out.on_presence = std::bind_front(&MeshTransport::on_presence, this);
   out.on_frame = std::bind_front(&MeshTransport::on_frame, this);
   out.on_problem = [this, on_problem](std::optional<net::PeerIndex> peer, const Error& error) {
     if (peer) refusals_.on_ended(*peer, error, steady_ms());
@@ -256,13 +272,8 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
 /// would vote twice, or take over payments of an institution that only observes.
 Result<void> MeshTransport::judge(ReplicaId peer, const net::Hello& hello) {
   const auto link = links_.find(peer);
-  // All nodes ask a validator often. Two observers of a large network may be quiet for longer.
-  const auto nodes = known();
-  const bool talks_rarely =
-      nodes->size() > kFewNodes && !(*nodes)[peer].votes && !replica_.is_validator();
-  const std::uint64_t quiet_ms = kAnswersMs + (talks_rarely ? kAskRarelyMs : 0);
   const bool is_second = link != links_.end() && link->second.process != hello.process_id &&
-                         steady_ms() < link->second.heard_at_ms + quiet_ms;
+                         steady_ms() < link->second.heard_at_ms + kAnswersMs;
   if (is_second) {
     return fail(Errc::peer_unknown,
                 "another process with its key is connected: a copy of a node must not run");
@@ -372,7 +383,7 @@ void MeshTransport::send_to_institution(const InstitutionId& institution, Bytes 
     const Known& one = (*nodes)[id];
     if (id == self_ || one.has_left || one.institution != institution) continue;
     for (const net::Frame& frame : frames) {
-      static_cast<void>(mesh_->send(static_cast<net::PeerIndex>(id), of_mesh, frame));
+      static_cast<void>(mesh_->open_and_send(static_cast<net::PeerIndex>(id), of_mesh, frame));
     }
   }
 }
@@ -387,7 +398,7 @@ void MeshTransport::add_piece(ReplicaId peer, const LongMessagePart& piece) {
     }
     return;
   }
-  LongMessage& message = links_[peer].message;
+  LongMessage& message = long_messages_[peer];
   if (piece.index == 0) message = {piece.number, 0, {}};
   const bool is_next = piece.number == message.number && piece.index == message.pieces &&
                        piece.index < piece.count && piece.count <= LongMessagePart::kPartsMax;
@@ -403,24 +414,40 @@ void MeshTransport::add_piece(ReplicaId peer, const LongMessagePart& piece) {
 }
 
 std::vector<MeshTransport::Peer> MeshTransport::peers() const {
-  const std::vector<net::PeerIndex> connected = mesh_->connected();
-  const auto nodes = known();
+  const std::vector<net::PeerReach> all = mesh_->reach();
+  const auto nodes = known();  // after reach(), so that it has each of those
   const auto refused = refusals_.refused(steady_ms());
   std::vector<Peer> out;
-  for (std::size_t id = 0; id < nodes->size(); ++id) {
-    if (id == self_ || (*nodes)[id].has_left) continue;
-    const auto peer = static_cast<ReplicaId>(id);
-    const bool is_connected = std::ranges::binary_search(connected, peer);
-    out.push_back({peer, (*nodes)[id].name, is_connected, refused.contains(peer)});
+  for (const net::PeerReach& peer : all) {
+    const Known& node = (*nodes)[peer.index];
+    if (node.has_left) continue;
+    out.push_back({peer.index, node.name, peer, peer.relay ? (*nodes)[*peer.relay].name : "",
+                   refused.contains(peer.index)});
   }
   return out;
 }
 
 std::set<InstitutionId> MeshTransport::connected_institutions() const {
+  const std::vector<net::PeerReach> all = mesh_->reach();
   const auto nodes = known();
   std::set<InstitutionId> out;
-  for (const net::PeerIndex peer : mesh_->connected()) {
-    if (peer < nodes->size()) out.insert((*nodes)[peer].institution);
+  for (const net::PeerReach& peer : all) {
+    if (peer.is_present) out.insert((*nodes)[peer.index].institution);
+  }
+  return out;
+}
+
+std::map<InstitutionId, net::Announcement> MeshTransport::announcements() const {
+  const std::vector<net::PeerReach> all = mesh_->reach();
+  const auto nodes = known();
+  std::map<InstitutionId, net::Announcement> out;
+  for (const net::PeerReach& peer : all) {
+    if (!peer.is_present || !peer.sighting) continue;
+    net::Announcement& best = out[(*nodes)[peer.index].institution];
+    if (!best.is_caught_up) best = peer.sighting->announcement;
+  }
+  for (const net::PeerReach& peer : all) {
+    if (peer.is_present && peer.is_standing) out.erase((*nodes)[peer.index].institution);
   }
   return out;
 }

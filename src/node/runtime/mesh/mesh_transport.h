@@ -29,7 +29,7 @@ class MeshTransport final : public Transport {
     const ledger::Genesis* genesis = nullptr;  ///< outlives the transport
     const NodeKeys* keys = nullptr;
     std::string listen_host;
-    std::uint16_t listen_port = 0;
+    std::uint16_t listen_port = 0;  ///< with 0, a node without an address does not listen
     std::map<PublicKey, std::string> addresses = {};  ///< Config::peer_addresses
   };
   using OnInstitutionMessage = std::function<void(const InstitutionId&, Bytes)>;
@@ -49,31 +49,36 @@ class MeshTransport final : public Transport {
   void start(OnInstitutionMessage on_message);
   /// Gets each such message first, and knows which node has sent it. Call before start().
   void set_node_handler(OnNodeMessage handler) { on_node_message_ = std::move(handler); }
-  /// Gets the institution after a connection to it began or ended. Call before start().
+  /// Gets the institution after one of its nodes came or went. Call before start().
   void set_connection_handler(std::function<void(const InstitutionId&)> handler) {
     on_connection_ = std::move(handler);
   }
-  using OnHello = std::function<void(const InstitutionId&, const PublicKey& node)>;
-  /// Gets each node that connects, before its first message. Call before start().
-  void set_hello_handler(OnHello handler) { on_hello_ = std::move(handler); }
+  using OnRelease = std::function<void(const PublicKey& node, bool is_old)>;
+  /// Gets each node that comes, and whether it runs release 0.4 or older. Call before start().
+  void set_release_handler(OnRelease handler) { on_release_ = std::move(handler); }
+  void announce(const net::Announcement& own) { mesh_->announce(own); }
   void stop();
   std::uint16_t bound_port() const { return mesh_->bound_port(); }
 
   void send(ReplicaId to, MessageClass message_class, SharedBytes bytes) override;
   void send_to_validators(MessageClass message_class, SharedBytes bytes) override;
   void ban(ReplicaId peer, std::string reason) override;
-  /// Sends to every node of an institution except this one.
+  /// Sends to every present node of an institution except this one, and opens links for that.
   void send_to_institution(const InstitutionId& institution, Bytes bytes);
 
   struct Peer {
     ReplicaId id = 0;
     std::string institution;
-    bool connected = false;
+    net::PeerReach reach;
+    std::string relay;        ///< institution that joins the link
     bool is_refused = false;  ///< this node ignores its votes
   };
   std::vector<Peer> peers() const;
-  /// Institutions with a node that is connected to this one.
+  /// Institutions with a node that is present (net::PeerReach).
   std::set<InstitutionId> connected_institutions() const;
+  /// What the rosters say of the present institutions to which no link stands.
+  std::map<InstitutionId, net::Announcement> announcements() const;
+  net::MeshCounters counters() const { return mesh_->counters(); }
   /// One sentence for each peer that refuses this node or is refused by it, with the reason.
   std::vector<std::string> warnings() const;
   /// The reason why this node can no longer take part in consensus: the validators without a
@@ -107,13 +112,14 @@ class MeshTransport final : public Transport {
     net::ProcessId process;
     std::uint64_t heard_at_ms = 0;
     std::string ignored_because;  ///< its votes are ignored; empty: they count
-    LongMessage message{};
   };
   Result<void> judge(ReplicaId peer, const net::Hello& hello);
   void tell(ReplicaId peer, Bytes message);
   void on_mesh_message(ReplicaId peer, Bytes bytes);
   void add_piece(ReplicaId peer, const LongMessagePart& piece);
   void update_permission();
+  void on_presence(const net::PeerReach& peer);
+  std::size_t rosters_needed(const std::vector<NetworkNode>& nodes) const;
   void on_frame(ReplicaId peer, net::MessageClass message_class, Bytes bytes);
   std::shared_ptr<const KnownNodes> known() const;
   void set_known(const std::vector<NetworkNode>& nodes);
@@ -131,11 +137,12 @@ class MeshTransport final : public Transport {
   net::ProcessId process_;
   VotePermission permission_;
   PeerRefusals refusals_;
-  std::map<ReplicaId, Link> links_;          // mesh thread
-  std::map<ReplicaId, std::string> judged_;  // why the newest HELLO of a peer is ignored
-  OnInstitutionMessage on_message_;          // set before the mesh receives anything
+  std::map<ReplicaId, Link> links_;                 // mesh thread
+  std::map<ReplicaId, LongMessage> long_messages_;  // mesh thread; may span two links
+  std::map<ReplicaId, std::string> judged_;         // why the newest HELLO of a peer is ignored
+  OnInstitutionMessage on_message_;                 // set before the mesh receives anything
   std::function<void(const InstitutionId&)> on_connection_ = [](const InstitutionId&) {};
-  OnHello on_hello_ = [](const InstitutionId&, const PublicKey&) {};
+  OnRelease on_release_ = [](const PublicKey&, bool) {};
   OnNodeMessage on_node_message_;  // the same; may be empty
   std::atomic<std::uint64_t> next_long_message_{0};
   std::unique_ptr<net::PeerMesh> mesh_;

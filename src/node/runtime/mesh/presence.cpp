@@ -1,31 +1,32 @@
 #include "node/runtime/mesh/presence.h"
 
-#include "node/runtime/mesh/known_formats.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 
-Presence::Presence(const Services& services)
+Presence::Presence(const Services& services, std::function<void(const net::Announcement&)> announce)
     : services_(services),
       update_(services.reconciler,
               {.name = "peer_presence",
                .concurrency = kEventLoop,
                .from = StartPhase::recovered,
                .in_upgrade_mode = true},
-              [&services] {
-                services.readiness.work(services.clock());
+              [this, announce = std::move(announce)] {
+                services_.readiness.work(services_.clock());
+                const net::Announcement own{crypto::kProtocolVersionMax,
+                                            services_.readiness.has_caught_up()};
+                if (std::exchange(announced_, own) != own) announce(own);
                 return Next::within(500);
               }) {
   services.peers.listen<ReadinessQuestion>(
       any_institution, [&services](const InstitutionId& from, const ReadinessQuestion&) {
         services.send(from, encode(KnownRules{{}, crypto::kProtocolVersionMax}));
-        announce_formats(services, from);
         services.readiness.on_question(from);
       });
-  listen_for_formats(services);
-  const auto on_answer = [&services](const InstitutionId& from, const auto& answer) {
-    services.readiness.on_answer(from, encode(answer), services.clock());
+  const auto on_answer = [this](const InstitutionId& from, const auto& answer) {
+    services_.readiness.on_answer(from, encode(answer), services_.clock());
+    if (!announced_.is_caught_up) update_.wake();
   };
   services.peers.listen<KnownRules>(any_institution, on_answer);
   services.peers.listen<ReadinessAnswer>(any_institution, on_answer);

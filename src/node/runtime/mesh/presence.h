@@ -1,6 +1,7 @@
 /// Keeps Readiness up to date: asks the other nodes how far they are, and answers them.
 #pragma once
 
+#include "net/roster.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/scheduling/controller.h"
 
@@ -8,12 +9,13 @@ namespace baolian::node {
 
 class Presence {
  public:
-  explicit Presence(const Services& services);
-  /// A connection began or ended.
+  Presence(const Services& services, std::function<void(const net::Announcement&)> announce);
+  /// One of its nodes came or went.
   void on_connection(const InstitutionId& institution) const;
 
  private:
   const Services& services_;
+  net::Announcement announced_;  // event loop
   Task update_;
 };
 

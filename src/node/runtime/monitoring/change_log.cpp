@@ -8,7 +8,7 @@ namespace baolian::node {
 namespace {
 
 std::string lost_line(const PeerFacts& peer, bool is_missing_since_start) {
-  const std::string who = peer.name + " (" + peer.address + ")";
+  const std::string who = peer.address.empty() ? peer.name : peer.name + " (" + peer.address + ")";
   if (peer.is_silent) return "lost " + who + ": connected, but it does not answer";
   return (is_missing_since_start ? "not connected to " : "lost ") + who +
          (peer.problem.empty() ? "" : ": " + peer.problem);

@@ -5,6 +5,7 @@
 /// All functions here are pure. Monitor collects the facts.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -28,6 +29,13 @@ inline constexpr std::uint64_t kLeaderlessMaxMs = 5'000;
 /// Validators that compute the same result certify it in less time.
 inline constexpr std::uint64_t kUncertifiedMaxMs = 10'000;
 
+/// How this node reaches a peer. `on_demand`: a link opens when it is needed. `blocked`: the
+/// validators list the peer, but no link to it comes about.
+enum class PeerRoute : std::uint8_t { none, direct, relayed, on_demand, blocked };
+constexpr auto enum_names(PeerRoute) {
+  return std::to_array<std::string_view>({"none", "direct", "relayed", "on_demand", "blocked"});
+}
+
 struct PeerFacts {
   std::string name;     ///< of its institution
   std::string address;  ///< at which this node tries to reach it
@@ -45,6 +53,8 @@ struct PeerFacts {
   std::string problem{};                   ///< why the last connection or attempt ended
   std::string_view duty{};  ///< "evaluator", "authority", "partner" (of an open claim), or empty
   bool has_old_release = false;  ///< its program lacks the chain's protocol version
+  PeerRoute route = PeerRoute::none;
+  std::string relay{};  ///< institution that joins a relayed link
 
   bool is_reachable() const { return is_connected && !is_silent; }
   /// Why this node needs it. Empty: its problems are no alarm here.
@@ -92,6 +102,9 @@ struct NodeFacts {
   EvaluatorFacts evaluators{};
   DiskGuard::State disk{};
   std::optional<net::CertificateDates> certificate{};  ///< the institution's own
+  std::vector<std::string> shared_relays{};            ///< addresses
+  std::uint64_t relayed_streams = 0;                   ///< that this node joins
+  std::uint64_t refused_joins = 0;
 };
 
 /// Validators that this node can reach, itself included.

@@ -103,6 +103,14 @@ void write_peers(const NodeFacts& facts, MetricPage& page) {
   page.begin("gauge", "baolian_peer_needed",
              "1 for a validator, a key holder, an authority and a partner of an open claim.");
   for (const auto& peer : facts.peers) page.of_peer(peer, one_if(!peer.needed_as().empty()));
+  page.begin("gauge", "baolian_peer_route",
+             "0: absent, 1: direct, 2: relayed, 3: on demand, 4: listed by the validators, but out "
+             "of reach.");
+  for (const auto& peer : facts.peers) page.of_peer(peer, int{std::to_underlying(peer.route)});
+  page.gauge("baolian_relay_streams", "Links of other nodes that this validator joins now.",
+             facts.relayed_streams);
+  page.counter("baolian_relay_refusals_total", "Links that it has refused at its limits.",
+               facts.refused_joins);
   page.gauge("baolian_evaluators", "Key holders of pseudonyms; 0 if today's pseudonyms need none.",
              facts.evaluators.places);
   page.gauge("baolian_evaluators_answering", "Key holders that answer; a claim needs two.",

@@ -12,7 +12,7 @@
 #include "core/clock.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/base/version.h"
-#include "node/runtime/mesh/report_pace.h"
+#include "node/runtime/mesh/shared_relays.h"
 
 namespace baolian::node {
 namespace {
@@ -52,6 +52,12 @@ EvaluatorFacts evaluator_facts(const ledger::StateReader& state, const Needs& ne
     if (reached.contains(id)) out.missing += " (" + std::string(unable->second) + ")";
   }
   return out;
+}
+
+PeerRoute route_of(const net::PeerReach& peer) {
+  if (peer.is_linked) return peer.relay ? PeerRoute::relayed : PeerRoute::direct;
+  if (peer.is_present) return PeerRoute::on_demand;
+  return peer.sighting ? PeerRoute::blocked : PeerRoute::none;
 }
 
 }  // namespace
@@ -102,19 +108,9 @@ std::map<ReplicaId, NetworkNode> Monitor::nodes() const {
 
 void Monitor::watch() {
   disk_.look();
-  const auto known = nodes();
-  const auto is_needed = [this](const NetworkNode& one) {
-    const std::lock_guard lock(mutex_);
-    return one.votes || needs_->duties.contains(one.institution);
-  };
   for (const MeshTransport::Peer& peer : parts_.mesh.peers()) {
-    if (!known.contains(peer.id)) continue;
-    if (peer.connected) {
-      const bool is_rare = known.size() > kFewNodes && !is_needed(known.at(peer.id));
-      reports_.ask_if_due(peer.id, is_rare ? kAskRarelyMs : PeerReports::kAskEveryMs);
-    } else {
-      reports_.forget(peer.id);
-    }
+    const bool is_asked = peer.reach.is_standing && peer.reach.is_linked;
+    is_asked ? reports_.ask_if_due(peer.id) : reports_.forget(peer.id);
   }
   const NodeFacts now = facts();
   if (has_quorum(now)) had_quorum_ = true;
@@ -144,12 +140,14 @@ PeerFacts Monitor::peer_facts(const MeshTransport::Peer& peer,
                               const std::map<ReplicaId, NetworkNode>& known) const {
   PeerFacts out;
   out.name = peer.institution;
-  out.is_connected = peer.connected;
+  out.is_connected = peer.reach.is_present;
+  out.route = route_of(peer.reach);
+  out.relay = peer.relay;
   const auto node = known.find(peer.id);
   if (node == known.end()) return out;
   out.votes = node->second.votes;
   out.is_refused = peer.is_refused;
-  out.is_new = reports_.is_new(peer.id);
+  out.is_new = peer.reach.is_standing && reports_.is_new(peer.id);
   out.address = node->second.node.address;
   if (const auto report = reports_.report(peer.id)) {
     out.can_vote = !report->voter || report->voter->can_vote;
@@ -163,7 +161,7 @@ PeerFacts Monitor::peer_facts(const MeshTransport::Peer& peer,
   const std::lock_guard lock(mutex_);
   out.has_old_release = std::ranges::count(old_releases_, peer.institution) > 0;
   const auto problem = problems_.find(peer.institution);
-  if (problem != problems_.end() && !peer.connected) out.problem = problem->second;
+  if (problem != problems_.end() && !out.is_connected) out.problem = problem->second;
   return out;
 }
 
@@ -209,6 +207,14 @@ NodeFacts Monitor::facts() const {
   out.validators = epoch.validators.size();
   out.quorum = quorum.quorum(epoch.consensus_kind);
   out.lying_max = quorum.lying_max(epoch.consensus_kind);
+  std::multimap<InstitutionId, std::string> validators;
+  for (const auto& [id, one] : known) {
+    if (one.votes) validators.emplace(one.institution, one.node.address);
+  }
+  out.shared_relays = shared_relays(validators, out.validators - out.quorum);
+  const net::MeshCounters mesh = parts_.mesh.counters();
+  out.relayed_streams = mesh.relayed_streams;
+  out.refused_joins = mesh.refused_joins;
   out.view = status.consensus.view.value;
   out.is_raft = epoch.consensus_kind == crypto::ConsensusKind::raft;
   out.is_validator = parts_.replica.is_validator();

@@ -35,7 +35,7 @@ void PeerReports::ask(ReplicaId peer) {
   ports_.send(peer, encode(ReportQuestion{{}, now.steady_ms, now.civil}));
 }
 
-void PeerReports::ask_if_due(ReplicaId peer, std::uint64_t every_ms) {
+void PeerReports::ask_if_due(ReplicaId peer) {
   const Reading now = ports_.clocks();
   {
     const std::lock_guard lock(mutex_);
@@ -51,8 +51,7 @@ void PeerReports::ask_if_due(ReplicaId peer, std::uint64_t every_ms) {
       }
     }
     const Peer& known = peers_[peer];
-    const std::uint64_t gap_ms = known.unanswered == 0 ? every_ms : kAskEveryMs;
-    if (known.asked_at_ms && now.steady_ms < *known.asked_at_ms + gap_ms) return;
+    if (known.asked_at_ms && now.steady_ms < *known.asked_at_ms + kAskEveryMs) return;
   }
   ask(peer);
 }

@@ -84,9 +84,8 @@ class PeerReports {
 
   explicit PeerReports(Ports ports) : ports_(std::move(ports)) {}
 
-  /// Asks a connected node if that is due. Call about once a second. An unanswered question is
-  /// repeated after kAskEveryMs, whatever `every_ms` is.
-  void ask_if_due(ReplicaId peer, std::uint64_t every_ms = kAskEveryMs);
+  /// Asks a connected node if that is due. Call about once a second.
+  void ask_if_due(ReplicaId peer);
   /// The connection ended: what the peer said is out of date.
   void forget(ReplicaId peer);
   /// What this node says of itself. Tells all peers that have been asked if it has changed.

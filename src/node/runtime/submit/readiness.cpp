@@ -1,5 +1,7 @@
 #include "node/runtime/submit/readiness.h"
 
+#include <algorithm>
+
 #include "crypto/validator_set.h"
 
 namespace baolian::node {
@@ -33,6 +35,20 @@ std::uint16_t Readiness::protocol_version_max(const InstitutionId& institution) 
   return found == peers_.end() ? std::uint16_t{1} : found->second.protocol_version;
 }
 
+bool Readiness::has_caught_up() {
+  const Height here = ports_.height();
+  const std::lock_guard lock(mutex_);
+  if (has_caught_up_) return true;
+  std::size_t told = 0;
+  std::size_t close = 0;
+  for (const auto& [id, peer] : peers_) {
+    if (!peer.height) continue;
+    ++told;
+    if (peer.height->value <= here.value + kReadyBehindMax) ++close;
+  }
+  return has_caught_up_ = 2 * close > told;
+}
+
 /// Requires: the lock is held.
 void Readiness::set_ready(const InstitutionId& id, TimeMs now) {
   peers_[id].ready_at = now;
@@ -61,6 +77,7 @@ void Readiness::on_written(const InstitutionId& institution, TimeMs at) {
 /// Returns the institutions that must be asked for their height.
 std::vector<InstitutionId> Readiness::look_at_peers(TimeMs now) {
   const std::set<InstitutionId> connected = ports_.connected();
+  const auto announcements = ports_.announcements();
   std::vector<InstitutionId> out;
   const std::lock_guard lock(mutex_);
   if (!started_at_) started_at_ = now;
@@ -72,6 +89,12 @@ std::vector<InstitutionId> Readiness::look_at_peers(TimeMs now) {
     }
     peer.away_since.reset();
     if (!peer.connected_at) peer.connected_at = now;
+    if (const auto told = announcements.find(id); told != announcements.end()) {
+      peer.protocol_version = std::max<std::uint16_t>(told->second.protocol_version, 1);
+      if (!told->second.is_caught_up) peer.ready_at.reset();
+      if (told->second.is_caught_up && !peer.ready_at) set_ready(id, now);
+      continue;
+    }
     if (peer.ready_at) continue;
     if (!peer.asked_at || has_passed(*peer.asked_at, kAskEveryMs, now)) {
       peer.asked_at = now;
@@ -100,6 +123,7 @@ void Readiness::on_answer(const InstitutionId& from, BytesView message, TimeMs n
   const std::lock_guard lock(mutex_);
   const auto found = peers_.find(from);
   if (found == peers_.end() || !found->second.connected_at || found->second.ready_at) return;
+  found->second.height = answer->height;
   if (answer->height.value + kReadyBehindMax >= here.value) set_ready(from, now);
 }
 

@@ -5,7 +5,8 @@
 /// steps that need it run as soon as it is back.
 ///
 /// A connected node can still be hours behind the chain. It counts as ready when it reports a
-/// height close to the own one (ReadinessQuestion).
+/// height close to the own one (ReadinessQuestion). A node to which no link stands is not asked:
+/// the rosters tell whether it has caught up.
 ///
 /// An institution without a connection also counts as ready while its operations appear in new
 /// blocks. Then only the link is broken, and requests reach it through the chain.
@@ -20,6 +21,7 @@
 
 #include "core/codec.h"
 #include "core/ids.h"
+#include "net/roster.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -58,6 +60,10 @@ class Readiness {
     std::function<Height()> height;  ///< certified height of this node
     /// since() has a new time. It must not call this class.
     std::function<void(const InstitutionId&)> on_ready = [](const InstitutionId&) {};
+    /// Of the connected institutions that are not to be asked.
+    std::function<std::map<InstitutionId, net::Announcement>()> announcements = [] {
+      return std::map<InstitutionId, net::Announcement>();
+    };
   };
   Readiness(const InstitutionId& self, Ports ports) : self_(self), ports_(std::move(ports)) {}
 
@@ -66,6 +72,9 @@ class Readiness {
   std::optional<TimeMs> since(const InstitutionId& institution) const;
   /// The newest protocol version that a connected node of the institution has told; otherwise 1.
   std::uint16_t protocol_version_max(const InstitutionId& institution) const;
+
+  /// Whether this node has come close to the height that most of the others told it. Stays true.
+  bool has_caught_up();
 
   /// Reports that a block of this time has an operation of the institution.
   void on_written(const InstitutionId& institution, TimeMs at);
@@ -82,6 +91,7 @@ class Readiness {
     std::optional<TimeMs> ready_at{};
     std::optional<TimeMs> asked_at{};
     std::uint16_t protocol_version = 1;
+    std::optional<Height> height{};
   };
   std::vector<InstitutionId> look_at_peers(TimeMs now);
   void look_at_away(const InstitutionId& id, Peer& peer, TimeMs now);
@@ -92,6 +102,7 @@ class Readiness {
   mutable std::mutex mutex_;          // guards the members below
   std::optional<TimeMs> started_at_;  ///< time of the first call of work()
   std::map<InstitutionId, Peer> peers_;
+  bool has_caught_up_ = false;
 };
 
 }  // namespace baolian::node

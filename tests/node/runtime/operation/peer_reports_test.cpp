@@ -97,26 +97,6 @@ TEST_CASE("peers: a program that never answers is not waited for", "[operation]"
   CHECK_FALSE(pair.here.is_new(kThere));
 }
 
-TEST_CASE("peers: a node is asked rarely until it is needed or does not answer", "[operation]") {
-  Pair pair;
-  pair.ask();
-  const auto asks_after = [&](std::uint64_t ms, std::uint64_t every_ms) {
-    const std::size_t sent = pair.sent;
-    pair.now_ms += ms;
-    pair.here.ask_if_due(kThere, every_ms);
-    pair.deliver();
-    return pair.sent > sent;
-  };
-  CHECK_FALSE(asks_after(29'000, 30'000));
-  CHECK(asks_after(0, PeerReports::kAskEveryMs));
-  pair.is_cut = true;
-  CHECK(asks_after(30'000, 30'000));
-  for (std::uint32_t i = 0; i < PeerReports::kSilentAfter; ++i) {
-    CHECK(asks_after(PeerReports::kAskEveryMs, 30'000));
-  }
-  CHECK(pair.here.report(kThere)->is_silent);
-}
-
 TEST_CASE("peers: a slow line is not taken for a wrong clock", "[operation]") {
   Pair pair;
   pair.line_ms = 900;

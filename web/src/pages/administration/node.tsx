@@ -18,7 +18,7 @@ import { ranked } from '../../core/order';
 import { FirstRows, Head, Height, Loaded, NodeText, Notice, nodeText, Panel, Table } from '../../ui';
 import { BackupNow } from './backup';
 import { Said, said, useRefresh } from './parts';
-import { subjectWords, words } from './words';
+import { routeWords, subjectWords, words } from './words';
 
 const MIB = 1 << 20;
 
@@ -80,7 +80,7 @@ const urgency = (peer: Peer) => (isMissed(peer) ? Number(!peer.validator) : peer
 const PeerTable = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
   <Table
     rows={peers}
-    rowKey={(peer) => peer.address}
+    rowKey={(peer) => `${peer.name} ${peer.address}`}
     empty={words.noPeers}
     columns={[
       { title: words.institution, cell: (peer) => peer.name },
@@ -93,6 +93,7 @@ const PeerTable = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
           </span>
         ),
       },
+      { title: words.link, cell: ({ route, relay }) => (relay === null ? routeWords[route] : words.relayedBy(relay)) },
       { title: words.block, class: 'num', cell: ({ height }) => <Height of={height} /> },
     ]}
   />

@@ -35,6 +35,8 @@ export const words = defineWords({
   partner: ['有未结理赔', 'Open claims'],
   answers: ['在线', 'answers'],
   silent: ['无应答', 'no answer'],
+  link: ['连接方式', 'Link'],
+  relayedBy: (relay: string) => [`经${relay}中继`, `via ${relay}`],
   block: ['区块', 'Block'],
   notVoting: ['未参与共识', 'does not vote'],
   peerCounts: (all: number, answering: number, missed: number) => [
@@ -242,10 +244,19 @@ export const tokenWords = defineWords({
   ],
 });
 
+export const routeWords = defineWords({
+  none: ['—', '—'],
+  direct: ['直连', 'direct'],
+  relayed: ['经中继', 'relayed'],
+  on_demand: ['按需连接', 'on demand'],
+  blocked: ['运行中，但无法连通', 'running, but out of reach'],
+});
+
 export const subjectWords = defineWords({
   voting: ['共识', 'Voting'],
   quorum: ['法定票数', 'Quorum'],
   peers: ['其他节点', 'Other nodes'],
+  links: ['连接方式', 'Links'],
   blocks: ['区块', 'Blocks'],
   clock: ['时钟', 'Clock'],
   disk: ['磁盘', 'Disk'],

@@ -94,7 +94,7 @@ function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
         {(shown) => (
           <ul>
             {shown.map((node) => (
-              <li key={node.address} class={node.answers ? 'state' : 'state bad'}>
+              <li key={`${node.name} ${node.address}`} class={node.answers ? 'state' : 'state bad'}>
                 <div>
                   {node.name}
                   <p class="small soft">
