@@ -37,12 +37,12 @@ def check(held, what):
         raise Failed(what)
 
 
-def blocks(heading, language="sh"):
-    """The code blocks below a heading of docs/operate/install.md."""
-    page = (SOURCE / "docs/operate/install.md").read_text(encoding="utf-8")
+def blocks(heading, language="sh", name="install"):
+    """The code blocks below a heading of a page in docs/operate."""
+    page = (SOURCE / f"docs/operate/{name}.md").read_text(encoding="utf-8")
     section = re.search(rf"^##+ {heading}\n(.*?)(?=^##+ |\Z)", page, re.M | re.S)
     found = re.findall(rf"^```{language}\n(.*?)^```", section[1], re.M | re.S) if section else []
-    check(found, f"docs/operate/install.md shows nothing below {heading}")
+    check(found, f"docs/operate/{name}.md shows nothing below {heading}")
     return found
 
 
@@ -98,7 +98,7 @@ class Trial:
     def installs(self):
         shutil.copy(self.package, self.root / "srv")
         said = self.do(blocks("Install the package")[0])
-        check("configure the node" in said, f"the package says what comes next: {said}")
+        check("service install" in said, f"the package says what comes next: {said}")
         version = self.do("baolian --version").split()[1]
         packaged = self.do("dpkg-query -W -f '${Version}' baolian")
         check(packaged == version.replace("-", "~"), f"the package {packaged} has the programs of {version}")
@@ -177,17 +177,30 @@ class Trial:
                 f"baoliand --config /srv/net/nodes/{name}/node.toml"
             )
 
+    def refuses(self, command, words):
+        """Before any change."""
+        listing = "find /etc/baolian /var/lib/baolian -printf '%p %m %u %s %T@\\n' | sort"
+        before, done = self.do(listing), self.machine.run(command, fine=None)
+        check(done.returncode != 0 and words in done.stderr, f"{command}: {done.stdout}{done.stderr}")
+        check(self.do(listing) == before, f"{command} changed files")
+
     def configures(self):
-        moves, checks = blocks("Configure the node")
+        install = blocks("Start the service")[0]
         self.do("cp -a genesis.json nodes profiles /etc/baolian/", folder="/srv/files")
-        self.do(moves)
-        config = self.root / "etc/baolian/node.toml"
-        text = config.read_text()
-        for line in blocks("Configure the node", "toml")[0].splitlines():
-            text, count = re.subn(rf"(?m)^{line.split(' ')[0]} = .*$", line, text)
-            check(count == 1, f"a line to change: {line}")
-        config.write_text(blocks("Open the console", "toml")[0] + text)
-        check(self.do(checks) == "configuration is valid\n", "the configuration is valid")
+        config = self.root / "etc/baolian/nodes/hospital-a/node.toml"
+        text = blocks("Open the console", "toml")[0] + config.read_text()
+        config.write_text(text.replace(ADDRESS, "192.0.2.99"))
+        self.refuses(install, "no address of this machine")
+        config.write_text(text)
+        self.do("cp /srv/net/nodes/bureau/node.keystore /etc/baolian")
+        self.refuses(install, "another node")
+        self.do("cp /etc/baolian/nodes/hospital-a/node.keystore /etc/baolian")  # as after an interruption
+        for _ in range(2):
+            check("runs the node hospital-a" in self.do(install), "the service is installed")
+        modes = self.do("cd /etc/baolian; stat -c '%a %U:%G %n' genesis.json node* passphrase")
+        check(modes == "640 root:baolian genesis.json\n640 root:baolian node.keystore\n640 root:baolian node.toml\n600 root:root passphrase\n", modes)
+        self.do("systemctl stop baoliand")
+        check(self.do(blocks("Configure the node")[0]) == "configuration is valid\n", "the configuration is valid")
         self.knows_all_options(re.search(r"(?m)^institution = .*$", text)[0])
 
     def knows_all_options(self, institution):
@@ -199,7 +212,7 @@ class Trial:
         text = re.sub(r"/usr/local/bin/[\w-]+", "/usr/bin/true", text)
         example = self.root / "etc/baolian/example.toml"
         example.write_text(text, encoding="utf-8")
-        said = self.do(f"{blocks('Configure the node')[1].replace('node.toml', 'example.toml')}")
+        said = self.do(f"{blocks('Configure the node')[0].replace('node.toml', 'example.toml')}")
         check(said == "configuration is valid\n", f"the example configuration: {said}")
         example.unlink()
 
@@ -262,6 +275,23 @@ class Trial:
         self.do("systemctl is-active baolian-backup.timer")
         self.do("systemctl start baolian-backup")
         self.do("baolian restore /var/backups/baolian/daily/hospital-a-* --check")
+
+    def loses_disk(self):
+        restore = blocks("A lost disk", name="backup")[0]
+        self.do("cp -a /var/backups/baolian/daily/hospital-a-* BACKUP; cp -a /etc/baolian/passphrase /etc/baolian/profiles .\n"
+                "systemctl disable --now baoliand; echo wrong > wrong; cp -a BACKUP DAMAGED; echo x >> DAMAGED/config/genesis.json")
+        self.refuses(restore, "another node")
+        self.do("find /etc/baolian /var/lib/baolian -mindepth 1 -delete")
+        self.refuses(restore.replace("file passphrase", "file wrong"), "passphrase")
+        self.refuses(restore.replace("BACKUP", "DAMAGED"), "genesis.json")
+        self.do("systemctl mask baoliand")
+        check(self.machine.run(restore, fine=None).returncode != 0, "a restore ends before the start")
+        self.do("systemctl unmask baoliand")
+        said = self.do(restore)
+        check("gov renew-node" in said and "node resume" in said, f"the restore says what is left: {said}")
+        self.wait_until_connected()
+        check(not self.do("find /var/lib/baolian ! -user baolian; find /etc/baolian -name 'restoring*'"), "the data belong to the service")
+        check(self.do("find /var/lib/baolian/vault -name '*.sealed'"), "the record is back")
 
     def upgrades(self):
         before, height = self.state()["MainPID"], self.wait_until_connected()["height"]
@@ -355,6 +385,7 @@ def main():
                 trial.upgrades,
                 trial.removes,
                 trial.installs_from_source,
+                trial.loses_disk,
             ):
                 step()
                 print(f"{time.monotonic() - began:5.1f} s  {step.__name__}", flush=True)

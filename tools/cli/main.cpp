@@ -57,6 +57,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_sender_commands(app, context);
   baolian::cli::add_feed_commands(app, context);
   baolian::cli::add_dashboard_command(app, context);
+  baolian::cli::add_service_commands(app, context);
   baolian::cli::add_backup_commands(app, context);
   baolian::cli::add_emergency_commands(app, context);
   baolian::cli::add_consent_commands(app, context);

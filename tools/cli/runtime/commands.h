@@ -67,6 +67,7 @@ void add_member_commands(CLI::App& app, Context& context);
 void add_program_renewal(CLI::App& member_group, Context& context);
 /// `backup` and `restore`.
 void add_backup_commands(CLI::App& app, Context& context);
+void add_service_commands(CLI::App& app, Context& context);
 /// `emergency`: a plan after the loss of too many validators.
 void add_emergency_commands(CLI::App& app, Context& context);
 void add_consent_commands(CLI::App& app, Context& context);
