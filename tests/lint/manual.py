@@ -22,11 +22,12 @@ PRIVATE = re.compile(r"(?i)\b(?:let\s+go|open\s+(?:amounts?|points?)|sharers?|ev
                      r"|(?:the|a)\s+split|(?<!Byzantine\s)faults?(?!\s+toleran))\b|假名|医保经办机构|医保结算后余额|未结事项|成员|名片")
 # Code, the targets of links, and what an evidence file prints: those texts never change.
 VERBATIM = re.compile(r"`[^`]*`|\]\([^)]*\)|证据文件中称“\w+”|仅就一个假名而言完整")
+CODE = re.compile(r"(?ms)^ *```.*?^ *```")
 PAGES = ("*.md", "web/*.md", *(f"{folder}/**/*.md" for folder in ("docs", "examples", "src", "tests", "tools")))
 
 
 def prose(page: pathlib.Path) -> str:
-    return re.sub(r"(?ms)^\s*```.*?^\s*```", "", page.read_text(encoding="utf-8"))
+    return CODE.sub("", page.read_text(encoding="utf-8"))
 
 
 def anchors(page: pathlib.Path) -> set[str]:
@@ -56,6 +57,8 @@ def main() -> int:
     worded = (guides | {ROOT / name for name in HISTORY}) - {ROOT / "CHANGELOG.md"}  # which names the labels of old releases
     findings += [f"{page.relative_to(ROOT)}: the private word \"{found}\"" for page in sorted(worded)
                  for found in PRIVATE.findall(VERBATIM.sub(" ", prose(page)))]
+    findings += [f"{page.relative_to(ROOT)}: other commands than the English page" for page in sorted(ROOT.glob("docs/zh/operate/*.md"))
+                 if CODE.findall(page.read_text(encoding="utf-8")) != CODE.findall((ROOT / "docs/operate" / page.name).read_text(encoding="utf-8"))]
     for patterns, most in WORDS_MAX.items():
         words = sum(len(page.read_text(encoding="utf-8").split()) for pattern in patterns for page in ROOT.glob(pattern))
         if not 0 < words <= most:
