@@ -49,7 +49,7 @@ class QueueModel {
       case net::SendOutcome::refused_too_large:
         break;
       case net::SendOutcome::not_connected:
-        ASSERT(is_closed_);
+        ASSERT(false);
     }
     ASSERT(charge(waiting) <= caps_.bytes[0]);
     ASSERT(charge(waiting) == queue_->waiting_bytes(message_class));
@@ -74,9 +74,8 @@ class QueueModel {
     }
   }
 
-  void close() {
-    queue_->close();
-    is_closed_ = true;
+  void clear() {
+    queue_->clear();
     for (auto& waiting : waiting_) waiting.clear();
     for (Bytes& unsent : unsent_) unsent.clear();
   }
@@ -128,7 +127,6 @@ class QueueModel {
   std::array<Waiting, net::kMessageClassCount> waiting_;
   std::array<Bytes, net::kMessageClassCount> unsent_;  ///< of a frame that is sent in pieces
   std::size_t next_ = 0;
-  bool is_closed_ = false;
 };
 
 void check_queue(InputBytes in) {
@@ -140,7 +138,7 @@ void check_queue(InputBytes in) {
         model.gather();
         break;
       case 2:
-        if (in.pick(32) == 31) model.close();
+        if (in.pick(32) == 31) model.clear();
         break;
       default:
         model.push(in);
