@@ -8,6 +8,8 @@ namespace {
 
 /// Of links on demand. A peer that has failed holds no place, so it delays no other one.
 constexpr std::size_t kFirstDialsMax = 32;
+/// Streams to one relay that one peer can make this node hold. Its last ones may still be closing.
+constexpr int kJoinsMax = 8;
 
 Error refusal_of(JoinRefusal refusal) {
   if (refusal == JoinRefusal::no_link)
@@ -174,14 +176,12 @@ void PeerMesh::State::on_join(Peer& relay, const Join& join) {
     if (dial_address(relay, origin, join)) other->dial->awaited_relay = nullptr;
     return;
   }
-  // One at a time, so that no peer makes this node open many connections.
-  const bool is_joining = std::ranges::any_of(sessions_, [&](const auto& one) {
+  const auto joining = std::ranges::count_if(sessions_, [&](const auto& one) {
     const Origin& origin = one->origin();
-    return origin.expected == other && origin.relay == &relay && origin.role == join.role &&
-           one.get() != other->session;
+    return origin.expected == other && origin.relay == &relay && origin.role == join.role;
   });
   const bool must_be_direct = is_validator() && other->is_validator();
-  if (is_joining || must_be_direct || other->has_left || is_banned(*other)) return;
+  if (joining >= kJoinsMax || must_be_direct || other->has_left || is_banned(*other)) return;
   dial_address(relay, {join.role, other, &relay}, join);
 }
 

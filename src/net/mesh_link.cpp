@@ -50,8 +50,6 @@ Error stream_error(const error_code& ec, std::string_view what) {
   return fail(is_tls ? Errc::tls_failed : Errc::closed, std::string(what) + ": " + ec.message());
 }
 
-Error parted() { return fail(kOrderlyEnd, "both sides said bye"); }
-
 class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> {
  public:
   TlsLink(asio::io_context& io, asio::ssl::context& tls, const LinkTimeouts& timeouts)
@@ -142,7 +140,8 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   void close(Error why) override {
     if (is_closed_) return;
     is_closed_ = true;
-    if (has_said_bye_ && has_heard_bye_ && !is_writing_) why = parted();
+    if (has_said_bye_ && has_heard_bye_ && !is_writing_)
+      why = fail(kOrderlyEnd, "both sides said bye");
     timer_.cancel();
     resolver_.cancel();
     error_code ignored;
@@ -281,12 +280,18 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     if (kind != FrameKind::ping) handler->on_frame(kind, std::exchange(content_, {}));
   }
 
-  /// The side that said bye first ends the connection, so the other one knows that all has arrived.
+  /// Who said bye first ends its stream, and each side waits for the end of the other's. So no next
+  /// link overtakes the last frames of this one.
   void on_bye() {
     has_heard_bye_ = true;
     if (!has_said_bye_) return leave();
     ends_after_write_ = true;
-    if (!is_writing_) close(parted());
+    if (!is_writing_) end_stream();
+  }
+
+  void end_stream() {
+    error_code ignored;
+    socket().shutdown(tcp::socket::shutdown_send, ignored);
   }
 
   /// Fills batch_. Returns false if nothing waits.
@@ -320,7 +325,7 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     is_writing_ = false;
     if (is_closed_) return;
     if (failed) return close(stream_error(failed, "cannot write to the peer"));
-    if (ends_after_write_) return close(parted());
+    if (ends_after_write_) return end_stream();
     written_at_ = Clock::now();
     write_next();
   }

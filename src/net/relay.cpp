@@ -52,8 +52,8 @@ struct Relay::State {
   void arrive(const Shared& stream, std::size_t end, int socket) {
     Failure failure;
     // The protocol only sizes addresses, which nobody asks for.
-    if (!stream->is_closed) stream->ends[end].assign(boost::asio::ip::tcp::v6(), socket, failure);
-    if (!stream->ends[end].is_open()) {
+    if (stream->is_closed ||
+        stream->ends[end].assign(boost::asio::ip::tcp::v6(), socket, failure)) {
       ::close(socket);
       return;
     }
@@ -80,8 +80,7 @@ struct Relay::State {
 
   void close(Stream& stream) {
     if (std::exchange(stream.is_closed, true)) return;
-    Failure ignored;
-    for (Socket& end : stream.ends) end.close(ignored);
+    for (Socket& end : stream.ends) end = Socket(io);
     stream.timer.cancel();
     const MutexLock lock(mutex);
     for (const Ticket& ticket : stream.tickets) awaited.erase(ticket);

@@ -183,7 +183,11 @@ class ServiceSetup {
     TRY(node::Config config, node::load_config(source / "node.toml"));
     TRY(const crypto::Secret passphrase, read_passphrase_file(source / "passphrase"));
     config.data_directory = kData;
-    TRY(node::check_start(config, passphrase));
+    if (auto checked = node::check_start(config, passphrase); !checked) {
+      return fail(checked.error().code,
+                  fmt::format("{}. The configuration is {}; correct it, and repeat the command",
+                              checked.error().context, config.file));
+    }
     TRY(auto wanted, further_files(profiles));
     wanted["genesis.json"] = config.genesis_file;
     for (const auto& entry : std::filesystem::directory_iterator(source)) {
@@ -203,7 +207,7 @@ class ServiceSetup {
     TRY(write(unchecked.filename(), as_bytes(text)));
     const Path program =
         std::filesystem::read_symlink("/proc/self/exe").replace_filename("baoliand");
-    TRY(call({"runuser", "-u", kUser, "--", program, "--config", unchecked, "--check-config",
+    TRY(call({"/sbin/runuser", "-u", kUser, "--", program, "--config", unchecked, "--check-config",
               "--passphrase-fd", "0"},
              passphrase.view()));
     rename(unchecked, settings_ / "node.toml");
@@ -236,12 +240,12 @@ class ServiceSetup {
     using namespace std::chrono_literals;
     TRY(const node::Config config, node::load_config(settings_ / "node.toml"));
     TRY(const node::HostPort api, node::parse_host_port(config.api_listen));
-    TRY(call({"systemctl", "enable", "--now", "--quiet", "baoliand"}));
+    TRY(call({"/bin/systemctl", "enable", "--now", "--quiet", "baoliand"}));
     RunningService out{config.name, config.api_listen};
     for (const auto end = std::chrono::steady_clock::now() + 60s;
          !out.answers && std::chrono::steady_clock::now() < end;
          std::this_thread::sleep_for(200ms)) {
-      if (!call({"systemctl", "is-active", "--quiet", "baoliand"})) {
+      if (!call({"/bin/systemctl", "is-active", "--quiet", "baoliand"})) {
         return fail(Errc::io_failed, "the service has ended; `journalctl -u baoliand` says why");
       }
       // Without a fingerprint, the answer ends at the certificate.
