@@ -28,14 +28,18 @@ def peer(city, node, name):
     return next(one for one in city.net.status(node)["peers"] if one["name"] == name)
 
 
-def settle(city, product):
+def insured_stay(city, product):
     number, day = next(NUMBERS), bundles.today()
     person = made_up_person(9_400_000 + number)
     city.enrol(INSURER, product, [person], day.isoformat(), (day + timedelta(300)).isoformat())
     city.follow(HOSPITAL, INSURER)
     invoice = {"number": "1", "public": "0", "items": [{"name": "surgery", "class": "A", "amount": "1000.00"}]}
-    stay = bill(f"ZY-{number}", person, {"from": day.isoformat(), "to": day.isoformat(), "invoices": [invoice]})
-    city.wait(f"claim {number} is settled", lambda: [one["pays_fen"] for one in city.settle(HOSPITAL, stay, wait_ms=10_000)["payers"]] == [100_000])
+    return bill(f"ZY-{number}", person, {"from": day.isoformat(), "to": day.isoformat(), "invoices": [invoice]})
+
+
+def settle(city, product):
+    stay = insured_stay(city, product)
+    city.wait("a claim is settled", lambda: [one["pays_fen"] for one in city.settle(HOSPITAL, stay, wait_ms=10_000)["payers"]] == [100_000])
 
 
 def block(city, node, validators, closed_port):
@@ -62,9 +66,9 @@ def pass_record(city):
 
 def without_addresses(city, closed_port):
     net = city.net
-    block(city, HOSPITAL, ["insurer-a"], closed_port)
+    block(city, HOSPITAL, ["bureau"], closed_port)  # so it is no relay, and is not killed: claims need it
     city.start()
-    city.wait("a fourth validator is relayed", lambda: peer(city, HOSPITAL, "insurer-a")["route"] == "relayed")
+    city.wait("a fourth validator is relayed", lambda: peer(city, HOSPITAL, "bureau")["route"] == "relayed")
     city.wait("the insurer is present", lambda: peer(city, HOSPITAL, INSURER)["route"] == "on_demand")
     check("ready: api port" in operator_view.log(net, HOSPITAL) and "mesh port 0" in operator_view.log(net, HOSPITAL), "the hospital does not listen")
     product = net.publish(bundles.product("full-indemnity"), INSURER)
@@ -82,10 +86,8 @@ def without_addresses(city, closed_port):
     block(city, HOSPITAL, VALIDATORS[:2], closed_port)
     block(city, INSURER, VALIDATORS[2:], closed_port)
     city.start(HOSPITAL, INSURER)
-    with contextlib.suppress(network.Failed):
-        city.patience = 1
-        settle(city, product)
-    city.patience = 60
+    city.wait("the insurer is present", lambda: peer(city, HOSPITAL, INSURER)["route"] != "none")
+    city.settle(HOSPITAL, insured_stay(city, product))
     city.wait("no relay is shared", lambda: peer(city, HOSPITAL, INSURER)["route"] == "blocked")
     links = operator_view.doctor(net, HOSPITAL)[1]["links"]
     check(INSURER in json.dumps(links) and all(one in links["what_to_do"] for one in net.status(HOSPITAL)["shared_relays"]), f"the doctor: {links}")
