@@ -51,7 +51,7 @@ struct Relay::State {
 
   void arrive(const Shared& stream, std::size_t end, int socket) {
     Failure failure;
-    // The protocol only sizes addresses, which nobody asks for.
+    // Asio uses the protocol only to read addresses, so v6() also suits an IPv4 socket here.
     if (stream->is_closed ||
         stream->ends[end].assign(boost::asio::ip::tcp::v6(), socket, failure)) {
       ::close(socket);

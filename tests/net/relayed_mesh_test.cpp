@@ -260,7 +260,7 @@ TEST_CASE("relay: a peer that stops is absent, and present with its next process
   CHECK(city.reach(4, 5).sighting->process != first);
 }
 
-TEST_CASE("roster: f validators make nobody appear or disappear", "[relay]") {
+TEST_CASE("roster: f false rosters do not change which peers are present", "[relay]") {
   const net::Sighting real{net::ProcessId::from(Bytes(16, 1)), false, {4, true}};
   const net::Sighting invented{net::ProcessId::from(Bytes(16, 2)), false, {4, true}};
   const net::Sighting slandered{real.process, true, {}};
