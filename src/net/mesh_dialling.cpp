@@ -9,7 +9,9 @@ namespace {
 /// Of links on demand. A peer that has failed holds no place, so it delays no other one.
 constexpr std::size_t kFirstDialsMax = 32;
 /// Streams to one relay that one peer can make this node hold. Its last ones may still be closing.
-constexpr int kJoinsMax = 8;
+constexpr std::size_t kJoinsMax = 8;
+/// The same for all peers, without the streams that have become links.
+constexpr std::size_t kJoinsOfRelayMax = 256;
 
 Error refusal_of(JoinRefusal refusal) {
   if (refusal == JoinRefusal::no_link)
@@ -176,12 +178,17 @@ void PeerMesh::State::on_join(Peer& relay, const Join& join) {
     if (dial_address(relay, origin, join)) other->dial->awaited_relay = nullptr;
     return;
   }
-  const auto joining = std::ranges::count_if(sessions_, [&](const auto& one) {
+  std::size_t of_peer = 0;
+  std::size_t unfinished = 0;
+  for (const auto& one : sessions_) {
     const Origin& origin = one->origin();
-    return origin.expected == other && origin.relay == &relay && origin.role == join.role;
-  });
+    if (origin.relay != &relay || origin.role != join.role) continue;
+    if (origin.expected == other) ++of_peer;
+    if (one->link() != origin.expected->link) ++unfinished;
+  }
+  if (of_peer >= kJoinsMax || unfinished >= kJoinsOfRelayMax) return;
   const bool must_be_direct = is_validator() && other->is_validator();
-  if (joining >= kJoinsMax || must_be_direct || other->has_left || is_banned(*other)) return;
+  if (must_be_direct || other->has_left || is_banned(*other)) return;
   dial_address(relay, {join.role, other, &relay}, join);
 }
 

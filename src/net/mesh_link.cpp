@@ -354,7 +354,14 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     if (is_open() && !is_writing_ && has_passed(written_at_, timeouts_.keepalive_ms)) {
       send_control(FrameKind::ping, {});
     }
-    if (is_open() && has_passed(used_at_, timeouts_.unused_ms)) handler_->on_unused();
+    // A relay that delays all bytes, but never for the idle time, must not keep the link for good.
+    const std::uint32_t relayed_ms = 5 * timeouts_.idle_timeout_ms;
+    if (join_ && is_leaving_ && has_passed(opened_at_, 2 * relayed_ms)) {
+      return close(fail(Errc::timed_out, "the peer's bye did not come through the relay"));
+    }
+    const bool has_served = join_ && has_passed(opened_at_, relayed_ms);
+    if (is_open() && (has_served || has_passed(used_at_, timeouts_.unused_ms)))
+      handler_->on_unused();
     schedule_tick();
   }
 

@@ -1,11 +1,14 @@
 /// Observers without addresses: rosters, links on demand, relays.
 #include <arpa/inet.h>
+#include <poll.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <deque>
+#include <thread>
 
 #include "core/file.h"
 #include "net/net_fixture.h"
@@ -31,20 +34,68 @@ files::Descriptor stream_to(std::uint16_t port) {
   return out;
 }
 
+std::uint16_t listen_anywhere(const files::Descriptor& listener, int backlog) {
+  sockaddr_in address = loopback_at(0);
+  socklen_t size = sizeof address;
+  REQUIRE(::bind(listener.value(), reinterpret_cast<sockaddr*>(&address), size) == 0);
+  REQUIRE(::listen(listener.value(), backlog) == 0);
+  ::getsockname(listener.value(), reinterpret_cast<sockaddr*>(&address), &size);
+  return ntohs(address.sin_port);
+}
+
 /// A port that answers no connection, like a firewall: its backlog is full.
 struct SilentPort {
   files::Descriptor listener{::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
-  std::uint16_t port = bind_any();
+  std::uint16_t port = listen_anywhere(listener, 0);
   files::Descriptor filler = stream_to(port);
+};
 
-  std::uint16_t bind_any() const {
-    sockaddr_in address = loopback_at(0);
-    socklen_t size = sizeof address;
-    REQUIRE(::bind(listener.value(), reinterpret_cast<sockaddr*>(&address), size) == 0);
-    REQUIRE(::listen(listener.value(), 0) == 0);
-    ::getsockname(listener.value(), reinterpret_cast<sockaddr*>(&address), &size);
-    return ntohs(address.sin_port);
+/// Stands before a validator's port. It can spoil one relayed stream, and passes all else.
+class FaultyRelay {
+ public:
+  enum class Fault : std::uint8_t { none, stalls, changes_bytes };
+
+  explicit FaultyRelay(std::uint16_t validator) : validator_(validator) {}
+  std::uint16_t port() const { return port_; }
+  /// For the next relayed stream that brings data.
+  void arm(Fault fault) { armed_ = fault; }
+
+ private:
+  void accept(const std::stop_token& stop) {
+    std::vector<std::jthread> streams;
+    for (pollfd one{listener_.value(), POLLIN, 0}; !stop.stop_requested();) {
+      if (::poll(&one, 1, 20) <= 0) continue;
+      streams.emplace_back(
+          [this, socket = ::accept4(one.fd, nullptr, nullptr, SOCK_CLOEXEC)](
+              const std::stop_token& own) { copy(own, files::Descriptor(socket)); });
+    }
   }
+  void copy(const std::stop_token& stop, const files::Descriptor& client) {
+    const files::Descriptor server(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    const sockaddr_in to = loopback_at(validator_);
+    if (::connect(server.value(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) return;
+    std::array<pollfd, 2> ends{{{client.value(), POLLIN, 0}, {server.value(), POLLIN, 0}}};
+    std::optional<bool> is_relayed;
+    Fault fault = Fault::none;
+    while (!stop.stop_requested()) {
+      if (::poll(ends.data(), ends.size(), 20) <= 0) continue;
+      const std::size_t from = ends[0].revents != 0 ? 0 : 1;
+      std::array<std::uint8_t, 4096> bytes{};
+      const auto read = ::recv(ends[from].fd, bytes.data(), bytes.size(), 0);
+      if (read <= 0) return;
+      const auto size = static_cast<std::size_t>(read);
+      if (!is_relayed) is_relayed = bytes[0] == net::kTicketFollows;
+      if (*is_relayed && from == 0 && fault == Fault::none) fault = armed_.exchange(Fault::none);
+      if (fault == Fault::changes_bytes) bytes[size - 1] ^= 1U;
+      if (fault != Fault::stalls) ::send(ends[1 - from].fd, bytes.data(), size, MSG_NOSIGNAL);
+    }
+  }
+
+  const std::uint16_t validator_;
+  const files::Descriptor listener_{::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)};
+  const std::uint16_t port_ = listen_anywhere(listener_, SOMAXCONN);
+  std::atomic<Fault> armed_ = Fault::none;
+  std::jthread thread_{[this](const std::stop_token& stop) { accept(stop); }};
 };
 
 /// The first nodes are validators. A node has the same index at all others.
@@ -214,6 +265,45 @@ TEST_CASE("relay: a link that loses its relay fails, and the next takes another"
   CHECK(city.reach(4, 5).relay != relay);
 }
 
+TEST_CASE("relay: a relay that stalls or changes bytes ends the link, and no more", "[relay]") {
+  using Fault = FaultyRelay::Fault;
+  MeshNode::Setup setup;
+  setup.times.link.idle_timeout_ms = 3'000;
+  setup.times.link.keepalive_ms = 1'000;
+  City city(1, 2, setup);
+  FaultyRelay relay(city[0].bound_port());
+  city[1].set_address(0, "127.0.0.1", relay.port());
+  city.allow(*city.nodes[2], 0, 1);
+  city.start(0);
+  REQUIRE(city.all_meet());
+  REQUIRE(city.tell(1, 2, "first"));
+  REQUIRE(city.has_got(2, 1));
+  relay.arm(GENERATE(Fault::stalls, Fault::changes_bytes));
+  REQUIRE(city.tell(1, 2, "spoilt"));
+  REQUIRE(city.nodes[1]->wait_connected(2, 2));
+  CHECK(city.nodes[1]->seen().absences[2] == 1);
+  REQUIRE(city.at(1, [&] { return city.tell(1, 2, "second"); }));
+  REQUIRE(city.has_got(2, 2));
+  CHECK(city.nodes[2]->seen().frames[1].content == to_bytes("second"));
+  CHECK_FALSE(city[2].peers().at(1).is_banned);
+}
+
+TEST_CASE("relay: a relayed link that is always in use ends too, and loses nothing", "[relay]") {
+  MeshNode::Setup setup;
+  setup.times.link.idle_timeout_ms = 2'000;
+  setup.times.link.keepalive_ms = 200;
+  City city(1, 2, setup);
+  city.start(1);
+  REQUIRE(city.all_meet());
+  const auto end = std::chrono::steady_clock::now() + kDeadline;
+  for (std::size_t sent = 1; city.nodes[1]->seen().connects[2] < 2; ++sent) {
+    REQUIRE(std::chrono::steady_clock::now() < end);
+    REQUIRE(city.tell(1, 2, "again"));
+    REQUIRE(city.has_got(2, sent));
+  }
+  CHECK(city.nodes[1]->seen().absences[2] == 0);
+}
+
 TEST_CASE("relay: behind a silent firewall a link is relayed, and later direct", "[relay]") {
   const SilentPort firewall;
   MeshNode::Setup setup;
@@ -274,6 +364,30 @@ TEST_CASE("roster: f false rosters do not change which peers are present", "[rel
   CHECK(agreed({slandered, slandered, real, real, real}) == real);
   CHECK(agreed({slandered, slandered, real}, real) == real);
   CHECK(agreed({slandered, slandered, real}) == net::Sighting{.process = real.process});
+}
+
+TEST_CASE("roster: a validator that lies on its link adds no peer, and removes none", "[relay]") {
+  City city(4, 3);
+  city.observers_listen = true;
+  city.nodes[4] = city.make(4);
+  for (const PeerIndex i : {PeerIndex{4}, PeerIndex{5}}) city.allow(*city.nodes[i], 0, 3);
+  for (const PeerIndex i : std::array<PeerIndex, 5>{0, 1, 2, 4, 5}) city[i].start();
+  REQUIRE(city.at(4, [&] { return city.reach(4, 5).is_present; }));
+  const net::ProcessId real = city.reach(4, 5).sighting->process;
+
+  RawTls liar(city[4].bound_port(), {.identity = &city.keys[3].identity, .alpn = "baolian/3"});
+  REQUIRE(connect_fully(liar, {&city.keys[3]}));
+  const net::Sighting invented{net::ProcessId::from(Bytes(16, 2)), false, {4, true}};
+  net::RosterChange lie;
+  for (const Keys* one : {&city.keys[5], &city.keys[6]})
+    lie.listed.push_back({one->signer->public_key(), invented, true});
+  liar.write_frame(FrameKind::roster, encode(lie));
+  liar.write_frame(FrameKind::sync, to_bytes("after the lie"));
+  REQUIRE(city.has_got(4, 1));
+  CHECK_FALSE(city.reach(4, 6).is_present);
+  CHECK(city.reach(4, 5).sighting->process == real);
+  REQUIRE(city.tell(4, 5, "arrives"));
+  CHECK(city.has_got(5, 1));
 }
 
 TEST_CASE("relay: a process that the rosters contradict gets no link", "[relay]") {
