@@ -7,6 +7,7 @@
 #include <set>
 
 #include "contracts/events.h"
+#include "contracts/membership/governance_state.h"
 #include "core/clock.h"
 #include "core/file.h"
 #include "node/audit/audit_routes.h"
@@ -118,6 +119,16 @@ namespace {
 
 /// Threads that decide claims. Each mostly waits for blocks or for the hospital's countersignature.
 constexpr std::size_t kAdjudicationThreads = 8;
+
+std::optional<std::string> mesh_listen_warning(const Services& services) {
+  if (services.config.mesh_listen != Config{}.mesh_listen) return std::nullopt;
+  const auto own = ledger::read_as<contracts::NodeState>(
+      services.state(), contracts::keys::node(services.keys.consensus().public_key()));
+  if (!own || own->node.address.empty()) return std::nullopt;
+  return "the chain has the address " + own->node.address +
+         " for this node, but node.toml has no mesh_listen. Set it, and restart the node; until "
+         "then it does not begin to vote";
+}
 
 }  // namespace
 
@@ -582,6 +593,7 @@ Next InstitutionParts::State::warn_of_missing_records() {
 Next InstitutionParts::State::update_warnings() {
   report_needs();
   monitor.set_problem("storage key", reencryption.warning(wall_clock()));
+  monitor.set_problem("mesh_listen", mesh_listen_warning(services));
   monitor.set_problem("local rows", local->rows().problem());
   monitor.set_problem("personal accounts", plain_accounts_warning(config.data_directory));
   return Next::within(1'000);

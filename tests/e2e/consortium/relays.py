@@ -98,6 +98,32 @@ def without_addresses(city, closed_port):
     net.equal_roots()
 
 
+def promotion(city):
+    """The node begins to vote only once it listens."""
+    net = city.net
+    with socket.socket() as free:
+        free.bind(("127.0.0.1", 0))
+        address = "{}:{}".format(*free.getsockname())
+    (node,) = (one["node"] for one in net.cli("bureau-security", "gov", "nodes")["nodes"] if one["institution_name"] == READER)
+    for change in (("--move-node", f"{node}={address}"), ("--validator", node)):
+        net.cli("bureau-security", "gov", "propose", *change)
+        (proposal,) = (one["proposal"] for one in net.cli("bureau-security", "gov", "list")["proposals"] if one["outcome"] == "open")
+        for voter in ("hospital-a", "hospital-b"):
+            net.cli(f"{voter}-security", "gov", "approve", proposal)
+        city.wait("the node warns", lambda: any("no mesh_listen" in one for one in net.status(READER)["warnings"]))
+
+    def duty():
+        return next(one["duty"] for one in net.cli("bureau-security", "gov", "nodes")["nodes"] if one["node"] == node)
+
+    city.wait("the vote has effect", lambda: duty() != "observes")
+    net.equal_roots()
+    check(duty() == "syncs", "a node that nobody can reach does not vote")
+    net.kill(READER)
+    net.configure(READER, mesh_listen=f'"{address}"')
+    city.start(READER)
+    city.wait("the node votes", lambda: duty() == "votes")
+
+
 def upgrade(city, order):
     net = city.net
     net.own_programs = dict.fromkeys(city.nodes, net.root / "baoliand")
@@ -116,6 +142,7 @@ def test(_network: object, options: argparse.Namespace) -> int:
     with contextlib.closing(City(options, 1, VOTERS, [HOSPITAL, READER], options=["--observers-only-dial"])) as city, socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         without_addresses(city, closed.getsockname()[1])
+        promotion(city)
     programs = Path(options.data) / "release-dbe27630" / "programs.tar.zst"
     if network.old_programs_run(programs):
         for order in ([INSURER, HOSPITAL, *VALIDATORS], [*VALIDATORS[:2], INSURER, *VALIDATORS[2:], HOSPITAL]):

@@ -20,7 +20,8 @@ namespace baolian::node {
 namespace {
 
 Words address_words(const std::string& address) {
-  return address.empty() ? Words{"no address", "无对外地址"} : words("{}", "{}", address);
+  return address.empty() ? Words{"no address", "无对外地址"}
+                         : words("the address {}", "地址为 {}", address);
 }
 
 using contracts::GovernanceChanges;
@@ -91,14 +92,14 @@ void add_node_words(const contracts::GovernanceChanges& changes, const Governanc
     const Words instead =
         one.replaces ? words(" in place of node {}", "，替换节点 {}", short_key(*one.replaces))
                      : Words{};
-    out.push_back(words("{} gets node {} at {}{}; it {}", "{}新增节点 {}（{}）{}；该节点{}",
+    out.push_back(words("{} gets node {} with {}{}; it {}", "{}新增节点 {}（{}）{}；该节点{}",
                         view.institution_name(one.institution), short_key(one.node.consensus_key),
                         address_words(one.node.address), instead, role));
   }
   for (const auto& one : changes.nodes_changed) {
     out.push_back(
-        words("node {} of {} is reached at {} and {}", "{1}的节点 {0} 地址为 {2}，{3}",
-              short_key(one.node), owner_of(one.node, view), address_words(one.address),
+        words("node {} of {} has {} and {}", "{1}的节点 {0} {2}，{3}", short_key(one.node),
+              owner_of(one.node, view), address_words(one.address),
               one.votes ? Words{"votes", "参与共识"} : Words{"does not vote", "不参与共识"}));
   }
   for (const auto& one : changes.nodes_removed) {
@@ -269,7 +270,7 @@ std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
     out.push_back(words("{} joins ({}), with {} users", "{}（{}）加入网络，用户 {} 名", one.name,
                         kind_words(one.kinds), one.members.size()));
     for (const ledger::Node& node : one.nodes) {
-      out.push_back(words("  its node {} at {} {}", "其节点 {}（{}）{}",
+      out.push_back(words("  its node {} with {} {}", "其节点 {}（{}）{}",
                           short_key(node.consensus_key), address_words(node.address),
                           node.votes
                               ? Words{"will vote once it has all blocks", "同步全部区块后参与共识"}
