@@ -14,7 +14,8 @@ namespace {
 
 nlohmann::json service_answer(const RunningService& service, std::vector<std::string> next) {
   if (!service.answers) {
-    next.insert(next.begin(), "Wait until the node has the chain: journalctl -u baoliand");
+    next.insert(next.begin(),
+                "The API does not answer yet. See what the node does: journalctl -u baoliand");
   }
   return {
       {"node", service.name}, {"api", service.api}, {"answers", service.answers}, {"next", next}};

@@ -10,7 +10,10 @@
 
 #include "cli/runtime/client.h"
 #include "core/file.h"
+#include "crypto/keystore.h"
 #include "net/https_client.h"
+#include "net/tls_identity.h"
+#include "node/runtime/base/node_keys.h"
 #include "node/runtime/base/start_check.h"
 #include "node/runtime/scheduling/program_run.h"
 
@@ -240,6 +243,11 @@ class ServiceSetup {
     using namespace std::chrono_literals;
     TRY(const node::Config config, node::load_config(settings_ / "node.toml"));
     TRY(const node::HostPort api, node::parse_host_port(config.api_listen));
+    TRY(const crypto::Secret passphrase, read_passphrase_file(settings_ / "passphrase"));
+    TRY(const auto keystore, crypto::Keystore::load(config.keystore_file, passphrase));
+    TRY(const crypto::Secret* certificate, keystore.require(node::key_name::kHttpsCertificate));
+    const net::HttpsClientConfig own{api.host, api.port,
+                                     net::certificate_fingerprint(certificate->view())};
     TRY(call({"/bin/systemctl", "enable", "--now", "--quiet", "baoliand"}));
     RunningService out{config.name, config.api_listen};
     for (const auto end = std::chrono::steady_clock::now() + 60s;
@@ -248,9 +256,7 @@ class ServiceSetup {
       if (!call({"/bin/systemctl", "is-active", "--quiet", "baoliand"})) {
         return fail(Errc::io_failed, "the service has ended; `journalctl -u baoliand` says why");
       }
-      // Without a fingerprint, the answer ends at the certificate.
-      const auto answer = net::HttpsClient({api.host, api.port}).request("GET", "/");
-      out.answers = !answer && answer.error().code == Errc::tls_failed;
+      out.answers = net::HttpsClient(own).request("GET", "/healthz").has_value();
     }
     return out;
   }
