@@ -36,6 +36,7 @@ baolian_e2e(lab/laboratory)
 baolian_e2e(regions/exported_stays)
 baolian_e2e(regions/invoices)
 baolian_e2e(regions/late_changes)
+baolian_e2e(regions/outlets)
 baolian_e2e(regions/region_office)
 baolian_e2e(insurance/policy_import)
 baolian_e2e(insurance/list_preview)
@@ -192,7 +193,7 @@ set_tests_properties(e2e_record_access e2e_silent_hospital e2e_offline_hospital 
 # With all others, it would pass its limit on a slow machine that compiles everything.
 set(in_ci release_golden_90ad32a_raft release_golden_91201db_raft release_golden_version3_pbft release_golden_version4_pbft
   release_dbe27630 migration format_4 founding join relays backup monitoring_raft kill_all kill_leader
-  bad_input real_bills national_interface user_files tutorial visits invoices region_office policy_import month_end
+  bad_input real_bills national_interface user_files tutorial visits invoices region_office outlets policy_import month_end
   record_access access_logs attestation destruction flags reference command_line openapi console_site)
 list(TRANSFORM in_ci PREPEND e2e_)
 get_property(others DIRECTORY PROPERTY TESTS)

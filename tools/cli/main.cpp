@@ -21,6 +21,7 @@
 #include "cli/persons/notice_commands.h"
 #include "cli/records/access_log_commands.h"
 #include "cli/regions/invoice_commands.h"
+#include "cli/regions/outlet_commands.h"
 #include "cli/regions/region_commands.h"
 #include "cli/risk/flag_commands.h"
 #include "cli/risk/run_command.h"
@@ -89,6 +90,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_access_log_commands(app, context);
   baolian::cli::add_verify_command(app, context);
   baolian::cli::add_region_commands(app, context);
+  baolian::cli::add_outlet_commands(app, context);
   baolian::cli::add_invoice_commands(app, context);
   baolian::cli::add_erasure_commands(app, context);
   baolian::cli::add_archive_commands(app, context);

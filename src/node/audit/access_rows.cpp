@@ -12,6 +12,7 @@
 #include "ledger/evidence/evidence_facts.h"
 #include "node/audit/ask.h"
 #include "node/persons/correspondence/letter_outbox.h"
+#include "node/runtime/base/outlet_member.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -337,6 +338,11 @@ v1::ShownAccess access_answer(const ledger::StateReader& state, const AccessRow&
                       .version = row.record.version,
                       .grant = row.grant};
   if (!row.originator.member.is_zero()) out.member = row.originator.member;
+  if (std::ranges::contains(out.roles, Role::gateway)) {
+    const auto member = member_by_id(state, row.originator.institution, row.originator.member);
+    const std::string outlet(member ? outlet_title(member->member.software) : "");
+    if (!outlet.empty()) out.member_name = outlet;
+  }
   if (!row.basis.id.is_zero()) out.basis_id = row.basis.id;
   if (!row.custodian.is_zero()) {
     out.custodian = row.custodian;

@@ -197,7 +197,7 @@ Result<void> add_own_staff(const Services& services, const IsAsked& is_asked,
 void add_known_names(const ApiCall& call, std::vector<v1::ShownAccess>& accesses) {
   for (v1::ShownAccess& row : accesses) {
     const std::optional<MemberId>& member = row.asked_by ? row.asked_by : row.member;
-    if (member && row.reader == call.services.self)
+    if (member && !row.member_name && row.reader == call.services.self)
       row.member_name = or_throw(call.services.store.get(kMemberNames, *member));
     if (!row.home || !call.node.region_name) continue;
     if (std::string name = call.node.region_name(*row.home); !name.empty())

@@ -24,6 +24,7 @@
 #include "node/erasure/retention.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/record_index.h"
+#include "node/runtime/base/outlet_member.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/restores.h"
@@ -96,8 +97,7 @@ bool has_one_vault(const Services& services) {
   std::set<MemberId> gateways;
   ledger::for_each_row(services.state(), as_bytes("member/"), [&](const ledger::KeyValue& row) {
     const auto one = decode<contracts::MemberState>(row.value);
-    if (one && one->institution == services.self && one->has(ledger::Role::gateway))
-      gateways.insert(one->member.id);
+    if (one && is_gateway_of(*one, services.self)) gateways.insert(one->member.id);
   });
   return gateways.size() <= 1;
 }

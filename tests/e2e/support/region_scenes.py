@@ -167,7 +167,7 @@ def back_up(region, name):
 
 
 def restore(region, name, backup):
-    """Returns what the command printed."""
+    """Returns what the command printed. The region keeps the task that its staff accepted."""
     net, folder = region.net, region.net.data(name).parent
     net.kill(name)
     lost = folder.rename(net.root / f"lost-{next(NUMBERS)}")
@@ -175,7 +175,7 @@ def restore(region, name, backup):
     shutil.copy(lost / "passphrase", folder)
     region.start(name)
     region.follow(name, "bureau")
-    net.resume(name)
+    region.recovery_task = net.resume(name)
     return printed
 
 

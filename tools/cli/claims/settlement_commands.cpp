@@ -62,6 +62,8 @@ Result<json> ask_cover(Context& context, const SettleOptions& options) {
   if (!options.day.empty()) in.day = options.day;
   TRY(json out, context.call<v1::AskCover>(in));
   if (options.home.is_given()) out["region"] = options.home.region;
+  TRY(const Profile profile, context.profile());
+  if (profile.institution.is_zero()) out["is_outlet"] = true;
   return out;
 }
 
@@ -78,6 +80,8 @@ void print_cover(const json& answer) {
     std::string state = text_at(policy, "state");
     if (state == "consent_missing" && answer.contains("region")) {
       state = "consent missing: the person consents at home or on the phone";
+    } else if (state == "consent_missing" && answer.contains("is_outlet")) {
+      state = "consent missing: the person consents on the phone, or at the insurer or bureau";
     } else if (state == "consent_missing") {
       state =
           "consent missing: let the person sign, then 'baolian consent give --person-file - "

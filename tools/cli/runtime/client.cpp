@@ -122,6 +122,19 @@ std::string for_people(const Error& error) {
   return fmt::format("{}: {}\n  {}", code, chinese, message);
 }
 
+/// The node's own advice is for the staff of an institution.
+std::string_view advice_for_outlet(const Error& error) {
+  if (error.code == Errc::not_authorized) {
+    return is_chinese() ? "网点须已由结算中心接入且未被停用，并使用该中心所在网络的创世文件。\n"
+                        : "An outlet needs a card that the clearing centre has added and not "
+                          "suspended, made with the genesis of that network.\n";
+  }
+  if (error.code != Errc::connect_failed && error.code != Errc::busy) return "";
+  return is_chinese() ? "如患者不能等候，请先收取个人负担金额，事后用 baolian discharge 补报。\n"
+                      : "If the patient cannot wait, collect the share before insurance, and send "
+                        "the bill later with 'baolian discharge'.\n";
+}
+
 /// Tells a person at a terminal why an answer takes long: without a quorum a write waits for more
 /// than a minute.
 class PatienceNote {
@@ -502,6 +515,8 @@ void Context::failed(const Error& error) {
     fmt::print("{}\n", out.dump(1));
   } else {
     fmt::print(stderr, "baolian: {}\n", for_people(error));
+    if (const auto own = profile(); own && own->institution.is_zero())
+      fmt::print(stderr, "{}", advice_for_outlet(error));
     if (stopped_task.is_null() || !stop_dialog.facts) return;
     fmt::print(stderr, "{}{} --accept {}\n", stop_dialog.facts(stopped_task),
                is_chinese() ? "确认以上事项后，请加上" : "To go on with these facts, add",

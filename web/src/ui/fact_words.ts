@@ -105,6 +105,11 @@ export const factWords = defineWords({
 export const sentenceWords = defineWords({
   enter_bills: ['重新发送备份之后有变动的最新账单。', 'Send the newest bill of each stay that changed since the backup.'],
   enter_cash_book: ['按收费记录补录收款和退款。', 'Payments and refunds, from the cash book.'],
+  enter_outlet_bills: [
+    '把备份时间告知各网点，请其重新发送此后的账单、重新登记收款。',
+    'Tell all outlets the time of the backup. They send their later files and payments again.',
+  ],
+  enter_transfers: ['已登记的结算中心往来转账。', "The transfers of a clearing centre's accounts that you noted."],
   enter_payees: ['指定的收款人。', 'The payees that you named.'],
   enter_deaths: ['身故登记及其撤销。', 'Deaths, and persons who were found alive.'],
   enter_returned_transfers: [

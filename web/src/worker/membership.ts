@@ -5,18 +5,20 @@ import { codeName } from '../../../tests/verifier/codes.mjs';
 import { parseJson } from '../../../tests/verifier/json.mjs';
 import { Member, Transaction, TransactionBody } from '../../../tests/verifier/schemas.mjs';
 import { fromHex, type Key, mustAgree, sha256, toHex } from './key';
+import { outletMember } from './outlet';
 import { type Draft, proposalContent } from './proposal';
 
 const { bool, bytes, decode, encode, enumeration, fixed, list, struct, u8, u16, u32, u64, version } = codec;
 
-const KINDS = { propose: 10, approve: 11, reject: 12, enrol: 13, suspend: 14, rotate: 15, withdraw: 16 };
+const KINDS = { propose: 10, approve: 11, reject: 12, enrol: 13, outlet: 13, suspend: 14, rotate: 15, withdraw: 16 };
 const VERSION = Buffer.from([1]);
 
-/** `file`: the text of a request of `baolian member new` or `member new-keys`. `shown`: the content that the screen explains. */
+/** `file`: the text of a request of `baolian member new` or `member new-keys`, or an outlet's card. `shown`: the content that the screen explains. */
 export type Act =
   | { act: 'propose'; draft: Draft; shown: string }
   | { act: 'approve' | 'reject' | 'withdraw' | 'suspend'; id: string }
   | { act: 'enrol'; id: string; file: string; roles: string[] }
+  | { act: 'outlet'; id: string; file: string; responsible: string }
   | { act: 'rotate'; id: string; file: string; stolen: boolean };
 
 export type MemberRequest = {
@@ -55,6 +57,11 @@ function fieldsOf(key: Key, selected: Act): Uint8Array[] {
   }
   mustAgree(/^[0-9a-f]{64}$/.test(selected.id), 'id');
   if (!('file' in selected)) return [fromHex(selected.id)];
+  if (selected.act === 'outlet') {
+    const outlet = outletMember(key, selected.file, selected.responsible);
+    mustAgree(outlet?.id === selected.id, 'member');
+    return [encode(Member, outlet)];
+  }
   const request = readMemberRequest(key, selected.file);
   mustAgree(request?.institution === key.node.institution, 'institution');
   const { member } = request;

@@ -5,7 +5,7 @@ import { Role } from '../../../tests/verifier/schemas.mjs';
 import { Key, type NodeIdentity, toHex } from './key';
 import { sealKeystore } from './keystore';
 
-const NO_END_MS = Date.UTC(9999, 11, 31, 23, 59, 59);
+export const NO_END_MS = Date.UTC(9999, 11, 31, 23, 59, 59);
 
 export type NewMember = { member: string; publicKey: string; request: string; keystore: string };
 

@@ -10,6 +10,7 @@ export * from './membership';
 
 // Legal orders
 export * from './orders';
+export { readOutletCard } from './outlet';
 export * from './past_cover';
 
 // Insured persons

@@ -1,7 +1,21 @@
 // Hospital B is the clearing centre from here on, so these stories are the last of their network.
 
 import assert from 'node:assert/strict';
-import { check, expectError, lossyStory, net, newPage, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
+import {
+  check,
+  expectError,
+  lossyStory,
+  net,
+  newPage,
+  type Page,
+  PHONE,
+  press,
+  see,
+  setting,
+  signIn,
+  story,
+  waitFor,
+} from '../harness';
 
 const CLERK = 'hospital-b-registrar';
 const TODAY = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
@@ -157,4 +171,37 @@ story('the node reads the visits and the sale that the form writes', async () =>
     await press(desk, /^Hand in$/);
     await see(desk, 'The clearing centre will check it');
   }
+});
+
+lossyStory('the security administrator admits an outlet, which can then ask for a cover', async () => {
+  const { office } = (await net.cli(CLERK, 'region', 'list')).own_entry;
+  const where = ['--office', office.address, '--fingerprint', office.fingerprint, '--genesis', net.genesis];
+  const make = (folder: string) =>
+    net.cli(
+      CLERK,
+      'outlet',
+      'new',
+      `${net.root}/${folder}`,
+      '--code',
+      'H33020500017',
+      '--name',
+      '江北区诊所'.repeat(5),
+      ...where,
+    );
+  const { card } = await make('outlet');
+  const elsewhere = await signIn('hospital-a-security', '#/members');
+  await elsewhere.getByLabel('Open a request file').setInputFiles(card);
+  await see(elsewhere, 'Give it to the clearing centre');
+  const page = await signIn('hospital-b-security', '#/members');
+  await page.getByLabel('Open a request file').setInputFiles(card);
+  await see(page, 'Compare the key with the holder of this code');
+  await check(page, 'outlet');
+  await press(page, 'Sign: admit');
+  await see(page, 'The outlet can settle now');
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const { policies } = await net.cli('../../outlet/outlet', 'counter', 'cover', '--person', person);
+  assert.equal(policies.length, 1);
+  await page.getByLabel('Open a request file').setInputFiles((await make('second-outlet')).card);
+  await see(page, 'A valid outlet has this code');
 });

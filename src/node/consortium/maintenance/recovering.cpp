@@ -8,6 +8,7 @@
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/base/upgrade_mode.h"
+#include "node/runtime/tables/export_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -49,6 +50,12 @@ std::vector<TaskFact> facts_to_enter(const Services& services) {
       "the newest bill of each stay that was reported, corrected or reversed since the backup");
   add(has_stays, "enter_cash_book",
       "what each patient has paid in all, if money moved since the backup (`counter leave "
+      "--paid`)");
+  add(services.config.region_office, "enter_outlet_bills",
+      "tell all outlets the time of the backup: they send their later files and payments again");
+  const bool has_exported = !or_throw(services.store.keys(kExportHomes, std::nullopt, 1)).empty();
+  add(services.config.region_office || has_exported, "enter_transfers",
+      "transfers of a clearing centre's accounts that were noted since the backup (`region account "
       "--paid`)");
   add(pays, "enter_payees", "payees that were named since the backup (`policy payee`)");
   add(api::is_own_kind(services, Kind::medical_insurance), "enter_deaths",

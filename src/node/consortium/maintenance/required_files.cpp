@@ -15,6 +15,7 @@
 #include "core/clock.h"
 #include "node/consortium/maintenance/verify_parts.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/base/outlet_member.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 
@@ -49,11 +50,6 @@ enum class KeptBy : std::uint8_t {
   all_programs,
   later_programs,  ///< not by release 0.1
 };
-
-/// A system of the institution that signs operations itself and may keep records of its own.
-bool is_gateway_of(const contracts::MemberState& member, const InstitutionId& institution) {
-  return member.institution == institution && member.has(ledger::Role::gateway);
-}
 
 /// Counts the files of one kind.
 class Part {

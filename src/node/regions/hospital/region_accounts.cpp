@@ -9,11 +9,13 @@
 #include "contracts/calendar.h"
 #include "core/clock.h"
 #include "node/claims/accounts/account_routes.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/records/access/record_access.h"
 #include "node/regions/office/office_accounts.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
+#include "node/runtime/base/outlet_member.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/restores.h"
 #include "node/runtime/tasks/staff_tasks.h"
@@ -209,7 +211,13 @@ Result<Next> RegionAccounts::fetch_daily(const ChainId& home) {
 Result<std::vector<RegionAccounts::Entry>> RegionAccounts::at_office(const ApiCall& call,
                                                                      std::uint16_t month) const {
   const TimeMs now = services_.clock();
-  TRY(std::vector<HospitalAccount> accounts, office_accounts(services_, month, &call.member));
+  std::vector<HospitalAccount> accounts;
+  if (const auto outlet = outlet_of_member(services_, call.member.member.id)) {
+    TRY(Account own, account_of(services_, *outlet, month, call.member));
+    accounts.push_back({outlet, std::move(own)});
+  } else {
+    TRY(accounts, office_accounts(services_, month, &call.member));
+  }
   std::vector<Entry> out;
   for (HospitalAccount& one : accounts) {
     Entry& entry = out.emplace_back();
@@ -321,7 +329,8 @@ Result<v1::RegionAccountList> RegionAccounts::note_transfer(const ApiCall& call,
   TRY(const std::uint16_t month, read_month(in.month));
   TRY(std::vector<Entry> all, entries(call, month));
   const auto is_named = [&](const Entry& one) {
-    return !one.shown.party.empty() && (one.shown.party == in.party || one.shown.name == in.party);
+    return !one.shown.party.empty() && (one.shown.party == in.party || one.shown.name == in.party ||
+                                        outlet_code("outlet " + one.shown.name) == in.party);
   };
   if (in.party.empty() || std::ranges::count_if(all, is_named) != 1) {
     return api::bad_body(

@@ -140,8 +140,8 @@ fhir::Discharge handed_in_discharge(TypedBill typed, const SubmittedFiles& files
   if (!bill.context) bill.context.emplace();
   bill.context->is_handed_in = true;
   bill.department =
-      regions::clipped(typed.hospital + (bill.department.empty() ? "" : ", ") + bill.department,
-                       contracts::kNameBytesMax);
+      clipped(typed.hospital + (bill.department.empty() ? "" : ", ") + bill.department,
+              contracts::kNameBytesMax);
   out.identifiers.clear();  // the other hospital's numbers say nothing about the office's stays
 
   std::string& source = out.source_bundle;

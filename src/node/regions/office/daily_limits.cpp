@@ -1,5 +1,7 @@
 #include "node/regions/office/daily_limits.h"
 
+#include "contracts/calendar.h"
+#include "contracts/parameters.h"
 #include "node/regions/office/office_limits.h"
 
 namespace baolian::node::regions {
@@ -67,6 +69,16 @@ Result<std::optional<Answer>> DailyLimits::count(const Counted& message, std::ui
   TRY(forget_old(today, changes));
   store_.commit(std::move(changes));
   return std::optional<Answer>();
+}
+
+Result<std::optional<Answer>> DailyLimits::count(const Services& services, MessageKind kind,
+                                                 const Hospital& sender, const Salt& operation,
+                                                 TimeMs at) {
+  const std::int16_t offset = services.genesis.utc_offset_minutes;
+  return count({kind, services.keys.keyed_hash("office region", sender.chain_id.view()),
+                hospital_key(services, sender), operation, contracts::civil_day(at, offset)},
+               contracts::civil_day(services.clock(), offset),
+               contracts::parameter(services.epoch(), contracts::ParameterId::pseudonyms_a_day));
 }
 
 }  // namespace baolian::node::regions

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/mutex.h"
+#include "node/claims/hospital/outlets/stay_owners.h"
 #include "node/regions/protocol/messages.h"
 #include "node/runtime/tables/office_tables.h"
 
@@ -34,6 +35,9 @@ class DailyLimits {
   /// counted. Returns: the errors of the store.
   Result<std::optional<Answer>> count(const Counted& message, std::uint32_t today,
                                       std::uint64_t pseudonyms_a_day);
+  /// The same, with the clock and the parameter of this node. `at`: of the message's block.
+  Result<std::optional<Answer>> count(const Services& services, MessageKind kind,
+                                      const Hospital& sender, const Salt& operation, TimeMs at);
 
  private:
   using Key = std::pair<CivilDay, Salt>;

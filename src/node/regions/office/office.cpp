@@ -4,15 +4,14 @@
 #include <map>
 #include <utility>
 
-#include "contracts/calendar.h"
 #include "contracts/facts.h"
-#include "contracts/parameters.h"
 #include "core/clock.h"
 #include "ledger/evidence/evidence.h"
 #include "ledger/genesis_json.h"
 #include "node/regions/office/daily_limits.h"
 #include "node/regions/office/office_counter.h"
 #include "node/regions/office/office_limits.h"
+#include "node/regions/office/outlet_routes.h"
 #include "node/runtime/api/api_errors.h"
 #include "node/runtime/api/open_route.h"
 #include "node/runtime/store/restores.h"
@@ -182,15 +181,9 @@ Result<std::optional<Answer>> Office::State::check_age(const AdmittedMessage& se
 }
 
 Result<std::optional<Answer>> Office::State::count(const AdmittedMessage& sent) {
-  const std::int16_t offset = services.genesis.utc_offset_minutes;
-  const ChainId& chain = sent.hospital.chain_id;
-  return daily.count(
-      {sent.message.kind, services.keys.keyed_hash("office region", chain.view()),
-       hospital_key(services, sent.hospital),
-       services.keys.keyed_hash("office operation", as_bytes(chain.hex() + sent.leaf.hex())),
-       contracts::civil_day(sent.at, offset)},
-      contracts::civil_day(services.clock(), offset),
-      contracts::parameter(services.epoch(), contracts::ParameterId::pseudonyms_a_day));
+  const std::string operation = sent.hospital.chain_id.hex() + sent.leaf.hex();
+  return daily.count(services, sent.message.kind, sent.hospital,
+                     services.keys.keyed_hash("office operation", as_bytes(operation)), sent.at);
 }
 
 net::HttpResponse Office::State::answer(const ApiCall& call) {
@@ -231,7 +224,9 @@ Office::~Office() = default;
 OpenRoute Office::open(const Hash& fingerprint) {
   state_->fingerprint = fingerprint;
   return {kMessagesPath, std::bind_front(&State::check_header, state_.get()),
-          std::bind_front(&State::answer, state_.get())};
+          std::bind_front(&State::answer, state_.get()), [&state = *state_](const auto& all) {
+            return outlet_routes(all, state.limits, state.daily, state.running);
+          }};
 }
 
 std::optional<Region> Office::own_entry() const {

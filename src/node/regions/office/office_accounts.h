@@ -6,25 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "node/claims/hospital/outlets/stay_owners.h"
 #include "node/regions/protocol/messages.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node::regions {
-
-/// A hospital or pharmacy of another region. Only both ids together name it.
-struct Hospital {
-  ChainId chain_id = {};
-  InstitutionId id = {};
-  std::string region = {};
-  std::string name = {};
-
-  FIELDS(Hospital){
-      FIELD(chain_id, "of its region"),
-      FIELD(id, "on that chain"),
-      FIELD(region, at_most(6), "the code of its region"),
-      FIELD(name, at_most(128), "as on that chain"),
-  };
-};
 
 struct HospitalAccount {
   /// None: not known. The office has lost it, or has reported these stays by itself.

@@ -346,12 +346,6 @@ Result<Answer> OfficeCounter::show(const ApiCall& call, const OfficeStay& stay,
 }
 
 Answer OfficeCounter::with_split(const OfficeStay& stay, std::uint32_t version, Split split) const {
-  // No clerk reads the office's list of open points, which would drop the finished stays.
-  if (!split.is_open() && services_.store.has(kCounterStays, stay.id)) {
-    Changes done;
-    done.erase(kCounterStays, stay.id);
-    services_.store.commit_later(std::move(done));
-  }
   // A hospital checks that payment and amount due add up to the bill. It takes no figure from a
   // split with `paid_is_assumed`, and sends its own receipt.
   if (split.paid_is_assumed || split.receipt_missing) {

@@ -53,29 +53,9 @@ const char* defect_of_sent_bill(const contracts::ClaimPayload& bill, const ledge
 
 }  // namespace
 
-Salt hospital_key(const Services& services, const Hospital& hospital) {
-  return services.keys.keyed_hash("office hospital",
-                                  as_bytes(hospital.chain_id.hex() + hospital.id.hex()));
-}
-
-Salt stay_key(const Services& services, const Hospital& hospital, const EncounterId& sent_id) {
-  return services.keys.keyed_hash(
-      "office stay", as_bytes(hospital.chain_id.hex() + hospital.id.hex() + sent_id.hex()));
-}
-
 EncounterId id_of_number(const Services& services, const std::string& number) {
   return contracts::encounter_id(
       services.self, reported_stay(services, number).value_or(stay_tag(services, number)));
-}
-
-void keep_office_stay(const Services& services, const OfficeStay& stay) {
-  Changes changes;
-  changes.put(kOfficeStays, stay.id, stay);
-  changes.put(
-      kStaysOfHospitals,
-      {hospital_key(services, stay.hospital), stay_key(services, stay.hospital, stay.sent_id)},
-      stay.id);
-  services.store.commit(std::move(changes));
 }
 
 Result<OfficeStay> find_office_stay(const Services& services, const Hospital& hospital,

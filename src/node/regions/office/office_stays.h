@@ -10,41 +10,12 @@
 
 namespace baolian::node::regions {
 
-struct OfficeStay {
-  Version<1> version = {};
-  Hospital hospital = {};
-  EncounterId sent_id = {};
-  std::string sent_number = {};
-  EncounterId id = {};
-  std::string number = {};
-  std::uint32_t highest_version = 0;
-  bool is_cancelled = false;
-  Height receipt_height = {};
-
-  FIELDS(OfficeStay){
-      FIELD(hospital, "that has sent it"),
-      FIELD(sent_id, "on the hospital's chain"),
-      FIELD(sent_number, at_most(128), "the hospital's; empty after a restore"),
-      FIELD(id, "on this chain; zeros until a bill comes"),
-      FIELD(number, at_most(128), "under which the office reports it"),
-      FIELD(highest_version, "that has arrived, taken or not"),
-      FIELD(is_cancelled, "that version is a reversal"),
-      FIELD(receipt_height, "the hospital's block with the last receipt"),
-  };
-};
-
-/// Keyed hashes, for rows and locks.
-Salt hospital_key(const Services& services, const Hospital& hospital);
-Salt stay_key(const Services& services, const Hospital& hospital, const EncounterId& sent_id);
-
 /// The stored row, or a new one. It writes the row again if a restore has lost it. Returns: the
 /// errors of the store and of TagScope::ask().
 Result<OfficeStay> find_office_stay(const Services& services, const Hospital& hospital,
                                     const EncounterId& sent_id);
 /// Requires: a TagScope with the number.
 EncounterId id_of_number(const Services& services, const std::string& number);
-/// Durable when it returns.
-void keep_office_stay(const Services& services, const OfficeStay& stay);
 /// The hospital's version that this chain has; 0: none, or not known.
 Result<std::uint32_t> version_taken(const Services& services, const OfficeStay& stay);
 

@@ -145,14 +145,6 @@ Repetition repetition_of(Refusal refusal) {
   return is_spent ? Repetition::new_operation : Repetition::same_request;
 }
 
-std::string clipped(std::string_view text, std::size_t bytes_max) {
-  std::size_t end = std::min(text.size(), bytes_max);
-  while (end > 0 && end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) {
-    --end;
-  }
-  return std::string(text.substr(0, end));
-}
-
 Answer refused(Refusal refusal, std::string_view reason) {
   return {.refusal = refusal, .reason = clipped(reason, 1024)};
 }

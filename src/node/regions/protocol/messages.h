@@ -19,6 +19,7 @@
 #include "contracts/adjudication/explain.h"
 #include "contracts/claims/payload.h"
 #include "contracts/records/operations.h"
+#include "core/clipped.h"
 #include "crypto/signing.h"
 #include "net/http_message.h"
 #include "node/claims/hospital/counter/preview.h"
@@ -253,8 +254,6 @@ struct Answer {
 };
 
 Answer refused(Refusal refusal, std::string_view reason);
-/// At most so many bytes of UTF-8, without half a character.
-std::string clipped(std::string_view text, std::size_t bytes_max);
 
 /// The body of a response with status 200. It is the hospital's proof, and needs nothing else to be
 /// checked but the directory.

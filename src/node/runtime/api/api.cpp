@@ -12,6 +12,7 @@
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/node_api.h"
 #include "node/runtime/api/served_member.h"
+#include "node/runtime/base/outlet_member.h"
 #include "node/runtime/base/upgrade_mode.h"
 #include "node/runtime/base/version.h"
 #include "node/runtime/monitoring/monitor.h"
@@ -45,6 +46,14 @@ std::vector<std::string> segments(const std::string& path) {
     }
   }
   return out;
+}
+
+const ApiRoute* route_in(const std::vector<ApiRoute>& routes, std::string_view method,
+                         const std::vector<std::string>& path) {
+  const auto found = std::ranges::find_if(routes, [&](const ApiRoute& route) {
+    return route.method == method && route.has_path(path);
+  });
+  return found == routes.end() ? nullptr : &*found;
 }
 
 /// True for a list about a person: the question is recorded, so a GET waits for a certificate.
@@ -260,13 +269,12 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
       parts_(std::move(parts)),
       transactions_(transactions),
       recovered_at_(recovered_at),
-      authenticator_(services.chain.chain_id(), crypto::ed25519_verifier(),
-                     {.server = certificate_fingerprint,
-                      .started = services.clock(),
-                      .may_ask =
-                          [this](const PublicKey& key) {
-                            return member_of_key(services_.state(), key) || is_person_key(key);
-                          }}),
+      authenticator_(
+          services.chain.chain_id(), crypto::ed25519_verifier(),
+          {.server = certificate_fingerprint,
+           .started = services.clock(),
+           .may_ask =
+               [this](const PublicKey& key) { return member_with(key) || is_person_key(key); }}),
       routes_(std::move(routes)),
       description_(std::move(description)),
       check_token_(std::move(check_token)),
@@ -279,7 +287,7 @@ void Api::stop() {
 }
 
 RequestPool& Api::pool_of(const net::HttpRequest& request) {
-  if (is_of_stranger(request)) return strangers_;
+  if (is_of_stranger(request) || is_of_outlet(request)) return strangers_;
   if (is_transactions(request) || is_open(request)) return questions_;
   const ApiRoute* const route = find_route(routed_method(request), segments(request.path));
   if (route != nullptr && route->is_frequent) return accesses_;
@@ -357,9 +365,28 @@ Result<PublicKey> Api::authenticate(const net::HttpRequest& request) {
                               services_.clock(), admission);
 }
 
+std::optional<contracts::MemberState> Api::member_with(const PublicKey& key) const {
+  auto out = member_of_key(services_.state(), key);
+  if (out || !services_.config.region_office) return out;
+  out = member_by_id(services_.state(), services_.self, outlet_member_id(key));
+  return out && is_outlet(*out) ? out : std::nullopt;
+}
+
+bool Api::is_outlet(const contracts::MemberState& member) const {
+  return services_.config.region_office && !outlet_code(member.member.software).empty();
+}
+
+/// Knows the sender only of a request with a body.
+bool Api::is_of_outlet(const net::HttpRequest& request) const {
+  if (!services_.config.region_office) return false;
+  const auto key = PublicKey::from_hex_text(request.client);
+  const auto member = key ? member_with(*key) : std::nullopt;
+  return member && is_outlet(*member);
+}
+
 /// Returns the member with this key, if the member belongs to this node's institution.
 Result<contracts::MemberState> Api::admit(const PublicKey& key) const {
-  const auto member = member_of_key(services_.state(), key);
+  const auto member = member_with(key);
   const auto block_time = services_.chain.header(services_.chain.height())->timestamp;
   const TimeMs now = std::max(block_time, services_.clock());
   // A replaced key works for some more minutes, but not after the member was locked out.
@@ -554,7 +581,23 @@ net::HttpResponse Api::answer_signed(Job& job) {
   if (!route->in_upgrade_mode) {
     if (const auto allowed = allow_business(); !allowed) return error_response(allowed.error());
   }
-  return answer_member(*route, *member, token ? PublicKey{} : *key, job);
+  const PublicKey signer = token ? PublicKey{} : *key;
+  if (is_outlet(*member)) return answer_outlet(*member, signer, job);
+  return answer_member(*route, *member, signer, job);
+}
+
+/// In its routes, an outlet may do what a clerk does. The chain still judges it as a gateway.
+net::HttpResponse Api::answer_outlet(contracts::MemberState outlet, const PublicKey& key,
+                                     Job& job) {
+  const ApiRoute* const route =
+      route_in(outlet_routes_, routed_method(job.request), segments(job.request.path));
+  if (route == nullptr) {
+    return error_response(
+        fail(Errc::not_authorized, "an outlet may only settle its own bills and read its account"),
+        {}, "docs/guides/outlets.md lists its commands");
+  }
+  outlet.member.roles.push_back(Role::data_officer);
+  return answer_member(*route, outlet, key, job);
 }
 
 /// `key`: zero for a token.
@@ -671,10 +714,7 @@ net::HttpResponse Api::no_route(const std::vector<std::string>& path) const {
 
 const ApiRoute* Api::find_route(std::string_view method,
                                 const std::vector<std::string>& path) const {
-  const auto found = std::find_if(routes_.begin(), routes_.end(), [&](const ApiRoute& route) {
-    return route.method == method && route.has_path(path);
-  });
-  return found == routes_.end() ? nullptr : &*found;
+  return route_in(routes_, method, path);
 }
 
 }  // namespace baolian::node

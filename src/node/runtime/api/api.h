@@ -88,6 +88,11 @@ class Api {
   /// Returns nullptr if no route matches.
   const ApiRoute* find_route(std::string_view method, const std::vector<std::string>& path) const;
   Result<PublicKey> authenticate(const net::HttpRequest& request);
+  /// Also finds an outlet, whose key the chain does not have.
+  std::optional<contracts::MemberState> member_with(const PublicKey& key) const;
+  bool is_outlet(const contracts::MemberState& member) const;
+  bool is_of_outlet(const net::HttpRequest& request) const;
+  net::HttpResponse answer_outlet(contracts::MemberState outlet, const PublicKey& key, Job& job);
   Result<contracts::MemberState> admit(const PublicKey& key) const;
   bool is_person_key(const PublicKey& key) const;
   Result<contracts::MemberState> admit_person(const PublicKey& key) const;
@@ -103,6 +108,7 @@ class Api {
   mutable std::string openapi_;
   const TokenCheck check_token_;
   const OpenRoute open_route_;
+  const std::vector<ApiRoute> outlet_routes_ = open_route_.outlet_routes(routes_);
   KeptRequests kept_{services_};
   std::atomic<std::size_t> waiting_{0};
   std::atomic<std::size_t> waiting_accesses_{0};  ///< for their block, without a thread

@@ -1,10 +1,12 @@
-/// A POST that strangers may send, because its body is its credential. It has threads of its own,
-/// so that it cannot delay the institution's members.
+/// What a clearing centre answers besides its staff's requests: those of outlets, and a POST that
+/// strangers may send, because its body is its credential. Both have threads of their own, so that
+/// they cannot delay the staff.
 #pragma once
 
 #include <cstddef>
 #include <functional>
 #include <string_view>
+#include <vector>
 
 #include "net/https_server.h"
 #include "node/runtime/api/api_route.h"
@@ -18,6 +20,8 @@ struct OpenRoute {
   net::HttpHeaderCheck check_header;
   /// The member of the call is the node's gateway, and the body is not parsed.
   std::function<net::HttpResponse(const ApiCall&)> handler;
+  /// Makes the routes of outlets from the node's routes.
+  std::function<std::vector<ApiRoute>(const std::vector<ApiRoute>&)> outlet_routes;
 };
 
 }  // namespace baolian::node

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/clipped.h"
+
 namespace baolian::node {
 namespace {
 
@@ -78,10 +80,7 @@ std::string_view refusal_name(const Error& error) {
 
 std::string reason_text(const Error& error) {
   constexpr std::size_t kBytesMax = 512;
-  if (error.context.size() <= kBytesMax) return error.context;
-  std::size_t end = kBytesMax;
-  while (end > 0 && (static_cast<unsigned char>(error.context[end]) & 0xC0U) == 0x80U) --end;
-  return error.context.substr(0, end);
+  return clipped(error.context, kBytesMax);
 }
 
 }  // namespace baolian::node

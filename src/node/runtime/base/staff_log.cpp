@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/clipped.h"
 #include "core/file.h"
 
 namespace baolian::node {
@@ -89,11 +90,8 @@ Result<void> StaffLog::append(std::vector<StaffEntry> entries) {
 
 Result<void> StaffLog::add(StaffEntry entry) {
   // A question and its reason can be longer than an entry. `audit question` has them whole.
-  for (const auto& [text, size_max] : {std::pair(&entry.about, 128U), {&entry.evidence, 192U}}) {
-    std::size_t size = std::min<std::size_t>(text->size(), size_max);
-    while (size > 0 && size < text->size() && ((*text)[size] & 0xC0) == 0x80) --size;
-    text->resize(size);
-  }
+  entry.about = clipped(entry.about, 128);
+  entry.evidence = clipped(entry.evidence, 192);
   const std::lock_guard lock(mutex_);
   return append({std::move(entry)});
 }

@@ -33,6 +33,7 @@ import {
   WriteButton,
   WriteState,
 } from '../../ui';
+import { OutletDialog, readOutlet } from './outlet';
 import { forbids, ObjectionNote } from './parts';
 import { useSigning } from './transaction';
 import { words } from './words';
@@ -42,15 +43,14 @@ const NAME_LENGTH_MAX = 42;
 
 export type Member = GetAnswer<'/v1/members'>['members'][number];
 type Request = Awaited<ReturnType<typeof readRequest>>;
-type Done = 'enrolled' | 'rotated' | 'suspended' | 'named';
+type Done = 'enrolled' | 'admitted' | 'rotated' | 'suspended' | 'named';
 type Ends = { onClose: () => void; onDone: (what: Done) => void };
 
 const endText = (ms: number) => (day(ms).startsWith('9999') ? words.noEnd : day(ms));
 export const nameOf = (member: Member) =>
   member.name || member.software || `${rolesText(member.roles.slice(0, 1))} ${shortId(member.member)}`;
 
-async function readRequest(picked: File) {
-  const file = await readTextFile(picked, 1);
+async function readRequest(picked: File, file: string) {
   const request = await memberKey.sign('readMemberRequest', file);
   if (!request) throw badInput(words.noRequest(picked.name));
   if (request.institution !== config.institution) throw badInput(words.otherInstitution);
@@ -60,6 +60,12 @@ async function readRequest(picked: File) {
   if (known && (member.roles.length || known.key === member.signing_key)) throw badInput(words.requestDone);
   if (!member.roles.length && !known?.valid) throw badInput(words.noValidMember);
   return { ...member, file, known, name: picked.name.replace(/(\.request)?( ?\(\d+\))?\.\w+$/, '') };
+}
+
+async function readPicked(picked: File) {
+  const file = await readTextFile(picked, 1);
+  const outlet = await readOutlet(file);
+  return outlet ? { outlet } : { request: await readRequest(picked, file) };
 }
 
 function RequestDialog({ request, onClose, onDone }: Ends & { request: Request }) {
@@ -168,7 +174,7 @@ export function Members() {
   const [file, setFile] = useState<File | null>(null);
   const [opened, setOpened] = useState<Member | null>(null);
   const [done, setDone] = useState<Done | null>(null);
-  const request = useLoad(file && (() => readRequest(file)), [file]);
+  const request = useLoad(file && (() => readPicked(file)), [file]);
   const mayChange = hasRole('security_admin');
   const end = (what: Done | null) => {
     setFile(null);
@@ -215,7 +221,10 @@ export function Members() {
         />
       </Panel>
       {mayChange && <p class="small soft">{words.aboutRequests}</p>}
-      {request.data && <RequestDialog request={request.data} onClose={() => end(null)} onDone={end} />}
+      {request.data?.request && <RequestDialog request={request.data.request} onClose={() => end(null)} onDone={end} />}
+      {request.data?.outlet && (
+        <OutletDialog outlet={request.data.outlet} onClose={() => end(null)} onDone={() => end('admitted')} />
+      )}
       {opened && <MemberDialog member={opened} onClose={() => end(null)} onDone={end} />}
     </div>
   );

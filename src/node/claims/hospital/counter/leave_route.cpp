@@ -3,6 +3,7 @@
 #include "node/claims/hospital/counter/leave.h"
 #include "node/claims/hospital/counter/looks.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/tasks/staff_tasks.h"
@@ -54,7 +55,7 @@ Result<bool> record_leaving(const StayLedger::Held& /*held*/, const SplitReader&
   TRY(const std::string author, author_of_total(services, journal));
   const LeaveFacts facts{money,  journal,
                          split,  receipt_tag_of(services, journal),
-                         author, services.config.region_office != 0};
+                         author, regions::is_checked_elsewhere(services, split.number)};
   TRY(const Leaving leaving, leave_counter(facts, leave_request(call, in)));
   Changes changes = changes_of_journal(locked, services, leaving.journal);
   if (leaving.stop) {

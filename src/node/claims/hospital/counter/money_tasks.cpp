@@ -231,7 +231,6 @@ Result<Next> MoneyTasks::move_receipts() {
 }
 
 Result<Next> MoneyTasks::sweep() {
-  if (services_.config.region_office) return Next::done();
   const Stopwatch spent;
   std::vector<EncounterId> finished;
   std::uint64_t uncollected = 0;
@@ -239,7 +238,8 @@ Result<Next> MoneyTasks::sweep() {
     const auto found = split_for_task(stay);
     if (const std::optional<Split> split = found ? *found : std::nullopt) {
       if (!split->is_open()) finished.push_back(stay);
-      if (split->is_open() && has_uncollected_payout(services_, stay)) ++uncollected;
+      const bool has_patient = split->is_open() && !services_.config.region_office;
+      if (has_patient && has_uncollected_payout(services_, stay)) ++uncollected;
     }
     return services_.reconciler.stopping().load();
   }));

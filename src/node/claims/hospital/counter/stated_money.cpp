@@ -8,6 +8,7 @@
 #include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/counter/leave.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 #include "node/runtime/base/refusal.h"
 
 namespace baolian::node {
@@ -63,7 +64,12 @@ void book_settlements(StayJournal& journal, const BilledStay& stay, const MoneyM
     return std::ranges::count(invoices, number, &contracts::Invoice::number) == 0;
   };
   bool is_complete = std::ranges::none_of(stay.invoices_before, is_dropped);
-  const bool can_book = is_complete && journal.visit.question == ReceiptQuestion::none &&
+  // An insurer's credit shows that the counter has deducted it, and a restore has lost the entry.
+  const bool has_lost_entry =
+      journal.entries.empty() &&
+      std::cmp_not_equal(stay.money.due_to_hospital(), stay.money.versions.back().open);
+  const bool can_book = is_complete && !has_lost_entry &&
+                        journal.visit.question == ReceiptQuestion::none &&
                         !journal.is_in_question() && cancellations_in(message.discharge) == 0 &&
                         (stay.invoices_before.empty() || !journal.entries.empty());
   for (const contracts::Invoice& invoice : invoices) {
@@ -85,7 +91,7 @@ void book_settlements(StayJournal& journal, const BilledStay& stay, const MoneyM
 Result<std::optional<BilledStay>> read_billed_stay(const Services& services,
                                                    const StayJournal& journal,
                                                    const BillTotals& totals) {
-  BilledStay out{.is_relayed = services.config.region_office != 0};
+  BilledStay out{.is_relayed = regions::is_checked_elsewhere(services, totals.number)};
   if (const auto reported = contracts::find_encounter(services.state(), journal.stay)) {
     auto money = read_stay_money(services, journal.stay);
     if (!money && money.error().code == Errc::not_found) return std::optional<BilledStay>();

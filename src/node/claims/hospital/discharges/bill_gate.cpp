@@ -10,6 +10,7 @@
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
 #include "node/claims/hospital/inbox/earlier_versions.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 
 namespace baolian::node {
 namespace {
@@ -62,6 +63,7 @@ Result<std::optional<std::string>> reversed_invoice(const Services& services,
     TRY(std::set<EncounterId> stays, stays_of_invoice(services, bare));
     stays.erase(contracts::encounter_id(services.self, place.tag));
     for (const EncounterId& id : stays) {
+      if (regions::are_of_two_providers(services, bill.encounter_number, id)) continue;
       TRY(const bool is_given_up, has_given_up(services, reported, id, outline.person, bare));
       TRY(const StayInbox inbox, stay_inbox(services, id));
       if (is_given_up || std::ranges::any_of(inbox.entries, cancels_it))

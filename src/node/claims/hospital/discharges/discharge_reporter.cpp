@@ -16,6 +16,7 @@
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/discharges/prepared_report.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/search_words.h"
@@ -366,6 +367,8 @@ Result<void> DischargeReporter::open_one(const Locked& locked, fhir::Discharge d
   TRY(const bool is_dropped, drop_uncovered(discharge, place, source, out));
   if (is_dropped) return ok();
   stores_.reported.keep_identifiers(discharge, place.tag);
+  regions::keep_outlet_stay(services_, source.request.options.sender, bill.encounter_number,
+                            contracts::encounter_id(services_.self, place.tag));
   const bool can_correct = earlier && earlier->takes_corrections();
   if (source.inbound != nullptr && (!earlier || can_correct)) {
     TRY(const bool has_turn, take_turn(discharge, place, source, out));
@@ -548,8 +551,8 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
 Result<fhir::DischargeFile> DischargeReporter::check(const BillRequest& request, TagScope& tags,
                                                      std::uint32_t days_ahead, bool is_sent) {
   if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
-  auto read =
-      fhir::read_discharges(request.file, fhir_options(services_, request.options, days_ahead));
+  auto read = regions::read_bills_of(services_, request.options.sender, request.file,
+                                     fhir_options(services_, request.options, days_ahead));
   const bool has_stay = read && !read->discharges.empty();
   if (has_stay) {
     TRY(ask_for_stays(services_, read->discharges, tags));
@@ -595,7 +598,8 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
     if (earlier && one.faults.empty()) others.corrected.insert(stay);
     if (bill.invoices.empty()) continue;
     const Hash stripped = hashes_of(bill).stripped;
-    one.reported_as = reported.holder_of(reported.tags_of(discharges[i], stay, others), stay);
+    one.reported_as = reported.holder_of(reported.tags_of(discharges[i], stay, others), stay,
+                                         bill.encounter_number);
     if (!one.reported_as) one.reported_as = reported.find_copy(bill, stripped, stay, others);
     if (!one.reported_as) one.reported_as = found.original;
     one.reverses_other_person = earlier && !one.reported_as && is_other_persons(*earlier, bill);
@@ -610,8 +614,8 @@ Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source)
   if (source.made != nullptr) return fhir::DischargeFile{{*source.made}, {}, {}};
   const MessageOptions& options = source.request.options;
   if (options.route != BillRoute::reverse) {
-    return fhir::read_discharges(
-        source.request.file,
+    return regions::read_bills_of(
+        services_, options.sender, source.request.file,
         fhir_options(services_, options, options.is_estimate ? kDraftDaysAhead : 0));
   }
   TRY(const contracts::ClaimPayload bill, contracts::decode_bill(as_bytes(source.request.file)));

@@ -10,6 +10,8 @@
 #include "node/claims/hospital/discharges/prepared_report.h"
 #include "node/claims/hospital/discharges/stay_persons.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
+#include "node/claims/hospital/outlets/stay_owners.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/staff_log.h"
 #include "node/runtime/scheduling/freed_memory.h"
@@ -43,6 +45,12 @@ Result<void> check_one_stay(const MessageOptions& options, const fhir::Discharge
   return fail(Errc::bad_argument,
               "a payment, refund or bill version is for one stay, and this file has " +
                   std::to_string(stays) + "; send each stay alone");
+}
+
+/// An outlet gets the error. The staff of its clearing centre could do nothing about the file.
+bool is_outlets_concern(const Services& services, const MessageOptions& options,
+                        const Result<fhir::DischargeFile>& read) {
+  return !read && regions::outlet_of_member(services, options.sender);
 }
 
 void note_update_time(const Services& services, std::string_view file, InboxMessage& message) {
@@ -134,6 +142,8 @@ Result<void> DischargeReporter::store_message(const Source& source,
                                               const Result<fhir::DischargeFile>& read) const {
   Inbound& inbound = *source.inbound;
   if (inbound.is_stored && read && !read->discharges.empty()) return ok();
+  if (!inbound.is_stored && is_outlets_concern(services_, inbound.message.options, read))
+    return ok();
   if (read) TRY(check_one_stay(inbound.message.options, *read));
   if (inbound.message.stays.empty() || !read || read->discharges.empty())
     note_read(read, inbound.message);
@@ -149,6 +159,7 @@ Result<void> DischargeReporter::store_message(const Source& source,
 
 Result<void> DischargeReporter::keep_unreadable(const BillRequest& request,
                                                 const Result<fhir::DischargeFile>& read) {
+  if (is_outlets_concern(services_, request.options, read)) return ok();
   const Hash id = message_id(services_, request.file, request.options);
   TRY(const auto locked, messages_.lock({id}, kSameMessageWait, kSameMessageBusy));
   if (services_.store.has(kInboxMessages, id)) return ok();

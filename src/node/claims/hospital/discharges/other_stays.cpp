@@ -7,6 +7,7 @@
 #include "core/normalized_text.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/claims/hospital/discharges/visit_cover.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/tables.h"
@@ -236,6 +237,7 @@ Result<BillGate::Findings> compare_with_other_stays(const Services& services,
   const bool is_inpatient =
       discharge.payload.details.kind == contracts::ReportKind::inpatient_discharge;
   const auto compare = [&](const ComparedStay& other) {
+    if (regions::are_of_two_providers(services, bill.number, other.number)) return;
     const auto is_shared = [&](const std::string& one) {
       return other.facts.numbers.contains(one);
     };

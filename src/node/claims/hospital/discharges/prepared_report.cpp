@@ -17,6 +17,7 @@
 #include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/claims/hospital/discharges/bill_format.h"
 #include "node/claims/hospital/discharges/other_stays.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
@@ -71,7 +72,7 @@ Result<contracts::ClaimsReport> unsealed_report(const Services& services, const 
 
 /// A clerk can take the refund for the patient's part alone.
 void note_partial_refund(const Services& services, const BillTotals& totals, std::string& note) {
-  if (totals.versions.size() < 2 || services.config.region_office) return;
+  if (totals.versions.size() < 2 || regions::is_checked_elsewhere(services, totals.number)) return;
   const claims::BillVersion& now = totals.versions.back();
   const std::uint64_t before = totals.versions[totals.versions.size() - 2].open;
   const std::uint64_t refund = now.refund.value_or(0);

@@ -27,7 +27,8 @@ std::string holder_message(const Services& services, const ReportedStays& report
     return "the invoice was reported for another person, and that bill is reversed. It is free "
            "once that person's insurers have decided again; this node then reports the bill";
   }
-  const auto holder = reported.holder_of(refused.taken_invoices, refused.encounter);
+  const auto holder =
+      reported.holder_of(refused.taken_invoices, refused.encounter, refused.encounter_number);
   return holder ? taken_invoice_advice(*holder) : "";
 }
 

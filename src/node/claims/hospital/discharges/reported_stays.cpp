@@ -15,6 +15,7 @@
 #include "node/claims/hospital/discharges/old_reports.h"
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/inbox/inbox_store.h"
+#include "node/claims/hospital/outlets/outlet_stays.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/store/restores.h"
@@ -400,6 +401,7 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   const auto kept = or_throw(services_.store.get(kStaysOfBills, copy_name(services_, stripped)));
   if (!kept || kept->encounter.is_zero() || kept->encounter == own) return std::nullopt;
   const KeptStay& stay = *kept;
+  if (regions::are_of_two_providers(services_, bill.encounter_number, stay.number)) return {};
   const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
   // A lost stay had the bill before its reversed copy.
   const auto lost = reported && reported->invoices.empty() ? report_of(own) : std::nullopt;
@@ -635,14 +637,15 @@ bool ReportedStays::lacked_code(const std::string& person, const std::string& nu
 }
 
 std::optional<std::string> ReportedStays::holder_of(const std::vector<InvoiceTag>& invoices,
-                                                    const EncounterId& own) const {
+                                                    const EncounterId& own,
+                                                    std::string_view own_number) const {
   for (const InvoiceTag& tag : invoices) {
     const auto invoice = contracts::find_invoice(services_.state(), tag, services_.self);
     if (!invoice || invoice->encounter == own) continue;
+    if (regions::are_of_two_providers(services_, own_number, invoice->encounter)) continue;
     const auto stay = contracts::find_encounter(services_.state(), invoice->encounter);
-    if (stay && stay->reporter == services_.self) {
+    if (stay && stay->reporter == services_.self)
       return number_or_id(services_, invoice->encounter, *stay);
-    }
   }
   return std::nullopt;
 }
@@ -723,11 +726,14 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
     // A report with another spelling may be on its way: of this file, or from before a restart.
     return or_throw(services_.store.get(kSentInvoices, spellings.back())).value_or(tag);
   }
+  const auto is_of_another = [&](const EncounterId& other) {
+    return regions::are_of_two_providers(services_, bill.encounter_number, other);
+  };
   // The first report of this invoice may itself have got the tag of a further one.
   for (const EncounterTag& named :
        stays_named(services_, local_invoice_name(services_, bill.person.value, invoice.number))) {
     const auto first = report_of(named);
-    if (!first || first->encounter == stay ||
+    if (!first || first->encounter == stay || is_of_another(first->encounter) ||
         !has_same_time(facts_of(services_, bill), facts_of_report(first->encounter, first->state)))
       continue;
     for (const InvoiceTag& used :
@@ -742,7 +748,7 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   if (!owner) return further;
   const auto other = contracts::find_encounter(services_.state(), owner->encounter);
   if (!other || owner->encounter == stay) return tag;
-  if (other->reporter != services_.self) return further;
+  if (other->reporter != services_.self || is_of_another(owner->encounter)) return further;
   const StayFacts earlier = facts_of_report(owner->encounter, *other);
   const bool is_same = earlier.person.empty() || has_same_time(facts_of(services_, bill), earlier);
   return is_same ? tag : further;

@@ -104,7 +104,7 @@ class ReportedStays {
   bool lacked_code(const std::string& person, const std::string& number) const;
   /// The number of another stay of this hospital than `own` that has one of these invoices.
   std::optional<std::string> holder_of(const std::vector<InvoiceTag>& invoices,
-                                       const EncounterId& own) const;
+                                       const EncounterId& own, std::string_view own_number) const;
   /// Stays that are being corrected do not count: they may give their invoices back.
   bool has_invoice_of_another(const std::vector<InvoiceTag>& invoices, const EncounterId& own,
                               const StaysOfFile& file) const;

@@ -8,6 +8,7 @@
 #include "node/claims/insurer/payments/stored_orders.h"
 #include "node/runtime/base/config.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/tables.h"
