@@ -1,21 +1,7 @@
 // Hospital B is the clearing centre from here on, so these stories are the last of their network.
 
 import assert from 'node:assert/strict';
-import {
-  check,
-  expectError,
-  lossyStory,
-  net,
-  newPage,
-  type Page,
-  PHONE,
-  press,
-  see,
-  setting,
-  signIn,
-  story,
-  waitFor,
-} from '../harness';
+import { check, expectError, lossyStory, net, newPage, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
 
 const CLERK = 'hospital-b-registrar';
 const TODAY = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
