@@ -54,9 +54,8 @@ class Work:
             published = self.city.publish(insurer, product)
             for first in range(0, len(persons), 1000):
                 self.city.enrol(insurer, published, persons[first:first + 1000], *cover)
-        for _ in range(RECORDS):
-            first = len(self.records)
-            self.records += pool.map(self.register, range(first, first + len(self.hospitals)))
+        # All at once, so that each hospital's clients are started and connected before the load.
+        self.records = list(pool.map(self.register, range(RECORDS * len(self.hospitals))))
 
     def access(self, number: int) -> None:
         number %= len(self.records)
