@@ -4,6 +4,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD/build/arm64-root
+native=$PWD/build/release/bin
 
 fetch_libraries() {
   local debian=$root/debian packages link
@@ -21,7 +22,7 @@ fetch_libraries() {
 # on_nodes SCRIPT OPTION...
 on_nodes() {
   echo "== $*"
-  python3 -B "tests/e2e/$1" --cli build/release/bin/baolian --load build/release/bin/baolian-load "${@:2}"
+  python3 -B "tests/e2e/$1" --cli "$native/baolian" --load "$native/baolian-load" "${@:2}"
 }
 
 tools/install-packages.sh --test
@@ -35,7 +36,7 @@ ctest --preset arm64
 node=$PWD/build/arm64/baoliand
 printf '#!/usr/bin/env bash\nexec %q %q "$@"\n' "$PWD/tools/run-arm64.sh" "$PWD/build/arm64/bin/baoliand" >"$node"
 chmod +x "$node"
-on_nodes runtime/two_processors.py --node build/release/bin/baoliand --other "$node"
+on_nodes runtime/two_processors.py --node "$native/baoliand" --other "$node"
 for release in 90ad32a 91201db version3 version4; do
   on_nodes consortium/release.py --node "$node" --release "$release"
 done
