@@ -121,7 +121,7 @@ namespace {
 constexpr std::size_t kAdjudicationThreads = 8;
 
 std::optional<std::string> mesh_listen_warning(const Services& services) {
-  if (services.config.mesh_listen != Config{}.mesh_listen) return std::nullopt;
+  if (!services.config.mesh_listen.ends_with(":0")) return std::nullopt;
   const auto own = ledger::read_as<contracts::NodeState>(
       services.state(), contracts::keys::node(services.keys.consensus().public_key()));
   if (!own || own->node.address.empty()) return std::nullopt;

@@ -169,6 +169,10 @@ def costs_are_bounded(city, outlet):
     tasks = city.net.cli(CLERK, "task", "list")["tasks"]
     for command in (("discharge",), ("counter", "settle")):
         outlet.refused("fhir", *command, write(city, {"resourceType": "Bundle", "id": command[0]}))
+        undated = stay(f"X-{command[0]}", insured(city))
+        bundles.resources(undated, "Encounter")[0]["period"]["start"] = "junk"
+        for bundle in (undated, stay(f"Y-{command[0]}", "1")):
+            outlet.run(*command, write(city, bundle), fine=(1, 2, 3))
     check(len(city.net.cli(CLERK, "task", "list")["tasks"]) == len(tasks), "an unreadable file is no task of the centre")
     many = [{"number": str(one), "public": "0", "items": [{"name": "项目", "class": "C", "amount": "1"}]} for one in range(9)]
     outlet.refused("at most 8 invoices", "counter", "preview", write(city, bill("ZY-9", insured(city), {"from": DAY, "to": DAY, "invoices": many})))

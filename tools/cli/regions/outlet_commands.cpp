@@ -96,11 +96,11 @@ Result<json> add_outlet(Context& context, const AddOutletOptions& options) {
   const ledger::Member member = outlet_member(card, profile.member);
   TRY(const bool is_added, is_admitted(context, member));
   if (!is_added) TRY(send_signed(context, contracts::MembershipEnrolMember{{}, member}));
-  TRY(context.post("/v1/members/" + member.id.hex() + "/name",
-                   {{"name", node::outlet_title(member.software)}}));
+  const std::string title(node::outlet_title(member.software));
+  TRY(context.post("/v1/members/" + member.id.hex() + "/name", {{"name", title}}));
   return json{{"member", member.id.hex()},
               {"code", card.code},
-              {"name", card.name},
+              {"name", title.substr(card.code.size() + 1)},
               {"key", card.key.hex()},
               {"repeated", is_added}};
 }

@@ -82,7 +82,7 @@ void GovernanceAgent::report_synced() {
   const PublicKey own = services_.keys.consensus().public_key();
   const auto node = ledger::read_as<contracts::NodeState>(services_.state(), keys::node(own));
   if (!node || node->duty != contracts::NodeDuty::syncs) return;
-  if (services_.config.mesh_listen == Config{}.mesh_listen) return;  // no validator could reach it
+  if (services_.config.mesh_listen.ends_with(":0")) return;  // no validator could reach it
   spdlog::info("this node has all blocks; it reports that it can vote");
   submit(contracts::MembershipNodeSynced{{}, own, services_.chain.height()});
 }

@@ -11,8 +11,8 @@
 #include "node/claims/hospital/discharges/stay_persons.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
 #include "node/claims/hospital/outlets/outlet_stays.h"
-#include "node/claims/hospital/outlets/stay_owners.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/search_words.h"
 #include "node/runtime/base/staff_log.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/store/restores.h"
@@ -47,10 +47,15 @@ Result<void> check_one_stay(const MessageOptions& options, const fhir::Discharge
                   std::to_string(stays) + "; send each stay alone");
 }
 
-/// An outlet gets the error. The staff of its clearing centre could do nothing about the file.
-bool is_outlets_concern(const Services& services, const MessageOptions& options,
-                        const Result<fhir::DischargeFile>& read) {
-  return !read && regions::outlet_of_member(services, options.sender);
+/// An outlet gets the error of a file that cannot be read. The staff of its clearing centre need to
+/// know only if the file may correct a reported bill.
+bool is_outlets_concern(const Services& services, const InboxMessage& message) {
+  const auto is_unread_and_new = [&](const MessageStay& one) {
+    return !one.error.empty() && one.stay.is_zero() &&
+           or_throw(stays_with_number(services, one.number)).empty();
+  };
+  return regions::outlet_of_member(services, message.options.sender) && !message.stays.empty() &&
+         std::ranges::all_of(message.stays, is_unread_and_new);
 }
 
 void note_update_time(const Services& services, std::string_view file, InboxMessage& message) {
@@ -142,8 +147,6 @@ Result<void> DischargeReporter::store_message(const Source& source,
                                               const Result<fhir::DischargeFile>& read) const {
   Inbound& inbound = *source.inbound;
   if (inbound.is_stored && read && !read->discharges.empty()) return ok();
-  if (!inbound.is_stored && is_outlets_concern(services_, inbound.message.options, read))
-    return ok();
   if (read) TRY(check_one_stay(inbound.message.options, *read));
   if (inbound.message.stays.empty() || !read || read->discharges.empty())
     note_read(read, inbound.message);
@@ -159,12 +162,12 @@ Result<void> DischargeReporter::store_message(const Source& source,
 
 Result<void> DischargeReporter::keep_unreadable(const BillRequest& request,
                                                 const Result<fhir::DischargeFile>& read) {
-  if (is_outlets_concern(services_, request.options, read)) return ok();
   const Hash id = message_id(services_, request.file, request.options);
   TRY(const auto locked, messages_.lock({id}, kSameMessageWait, kSameMessageBusy));
   if (services_.store.has(kInboxMessages, id)) return ok();
   InboxMessage message{.arrived = services_.clock(), .options = request.options, .is_done = true};
   read ? note_unread(read->skipped, {}, message) : note_read(read, message);
+  if (is_outlets_concern(services_, message)) return ok();
   note_update_time(services_, request.file, message);
   return close_message(id, message);
 }
@@ -435,7 +438,7 @@ Result<DischargeReport> DischargeReporter::handle(Source source) {
   if (out) out->message = source.id;
   if (!source.inbound->is_stored) return out;
   const auto is_dropped = [](const MessageStay& one) { return one.code == kNotCovered; };
-  if (source.inbound->is_withdrawn ||
+  if (source.inbound->is_withdrawn || is_outlets_concern(services_, message) ||
       (!message.stays.empty() && std::ranges::all_of(message.stays, is_dropped))) {
     Changes changes;
     changes.erase(kInboxMessages, source.id);

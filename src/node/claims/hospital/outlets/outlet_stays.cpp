@@ -5,7 +5,6 @@
 
 #include "core/clipped.h"
 #include "crypto/hash.h"
-#include "node/claims/hospital/outlets/stay_owners.h"
 #include "node/runtime/base/outlet_member.h"
 
 namespace baolian::node::regions {

@@ -7,11 +7,9 @@
 #include <string_view>
 
 #include "formats/fhir/fhir.h"
-#include "node/runtime/base/services.h"
+#include "node/claims/hospital/outlets/stay_owners.h"
 
 namespace baolian::node::regions {
-
-struct Hospital;
 
 /// nullopt if the member is no outlet, or this node no clearing centre.
 std::optional<Hospital> outlet_of_member(const Services& services, const MemberId& member);
