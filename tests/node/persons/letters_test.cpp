@@ -271,7 +271,11 @@ TEST_CASE("program: gets its input, and only exit code 0 is a success", "[letter
   REQUIRE_FALSE(failed.has_value());
   CHECK(failed.error().context == "exit code 7");
   CHECK(run.shell("kill -TERM $$").error().context == "ended by signal 15");
-  CHECK(run_program({"/nowhere/at-all"}, {}, 1'000, run.stopping).error().code == Errc::not_found);
+  // QEMU cannot tell the parent that a program did not start.
+  if (std::getenv("BAOLIAN_EMULATED") == nullptr) {
+    CHECK(run_program({"/nowhere/at-all"}, {}, 1'000, run.stopping).error().code ==
+          Errc::not_found);
+  }
 }
 
 TEST_CASE("program: no shell reads its arguments", "[letter][program]") {
