@@ -57,8 +57,8 @@ Result<json> new_outlet(const NewOutletOptions& options) {
   return json{{"profile", base + ".json"}, {"card", base + ".card.json"}, {"key", card.key.hex()}};
 }
 
-/// Returns whether this very card is admitted. Whoever has an outlet's code sees its stays and is
-/// owed its money.
+/// Returns whether the chain has this member, valid and unchanged. Refuses a second key for a code,
+/// because an outlet's stays and account belong to its code.
 Result<bool> is_admitted(const Context& context, const ledger::Member& wanted) {
   TRY(const json answer, context.get("/v1/members"));
   for (const json& row : answer["members"]) {

@@ -34,7 +34,7 @@ export function readOutletCard(_: Key, file: string): OutletCard | null {
   }
 }
 
-/** Nobody has the keys of this member: as a gateway, it could sign for the whole clearing centre. */
+/** Discards the member's secret keys, because a gateway can sign for the whole clearing centre. */
 export function outletMember(key: Key, file: string, responsible: string) {
   const card = readOutletCard(key, file);
   return (

@@ -29,7 +29,7 @@ Result<void> check_outlet_card(const OutletCard& card);
 
 MemberId outlet_member_id(const PublicKey& key);
 
-/// Nobody has the keys of this member: as a gateway, it could sign for the whole clearing centre.
+/// Discards the member's secret keys, because a gateway can sign for the whole clearing centre.
 ledger::Member outlet_member(const OutletCard& card, const MemberId& responsible);
 
 /// Of a member with this `software`: "CODE NAME" and "CODE". Empty if it is no outlet.
