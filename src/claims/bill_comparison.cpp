@@ -127,7 +127,9 @@ BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId&
 }
 
 BillSum sum_of(const contracts::ClaimPayload& bill) {
-  BillSum out{.is_handed_in = bill.is_handed_in()};
+  BillSum out{.is_handed_in = bill.is_handed_in(),
+              .is_relayed = is_outlet_stay_number(bill.encounter_number) ||
+                            is_relayed_stay_number(bill.encounter_number)};
   std::uint64_t all = 0;
   for (const contracts::Invoice& invoice : bill.invoices)
     all += out.totals.emplace_back(invoice.total.value_or(0));
@@ -139,7 +141,12 @@ bool share_total_and_day(const BillOutline& a, const BillSum& of_a, const BillOu
                          const std::optional<BillSum>& of_b, bool numbers_differ) {
   if (common_days(a, b) == 0) return false;
   if (!of_b) return of_a.is_handed_in;
-  return (of_a.is_handed_in || of_b->is_handed_in || numbers_differ) &&
+  // Two providers do not see each other's bills, so their times and numbers prove nothing.
+  const bool may_be_of_two_providers =
+      a.reporter != b.reporter || of_a.is_relayed || of_b->is_relayed;
+  const bool have_same_days = a.first_day == b.first_day && a.last_day == b.last_day;
+  return (of_a.is_handed_in || of_b->is_handed_in || numbers_differ ||
+          (may_be_of_two_providers && have_same_days)) &&
          std::ranges::find_first_of(of_a.totals, of_b->totals) != of_a.totals.end();
 }
 

@@ -44,10 +44,12 @@ BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId&
 struct BillSum {
   std::vector<std::uint64_t> totals{};
   bool is_handed_in = false;
+  bool is_relayed = false;
 
   FIELDS(BillSum){FIELD(totals, at_most(contracts::kInvoicesMax + 1),
                         "of each invoice, then of all; minor units"),
-                  FIELD(is_handed_in, "as the bill states")};
+                  FIELD(is_handed_in, "as the bill states"),
+                  FIELD(is_relayed, "of an outlet, or of another region's hospital")};
 };
 BillSum sum_of(const contracts::ClaimPayload& bill);
 

@@ -21,6 +21,11 @@ inline bool is_relayed_stay_number(std::string_view number) {
          number.find_last_not_of(kRelayedDigits) == 6;
 }
 
+/// An outlet's national code, which has 12 characters, "/" and the outlet's number.
+inline bool is_outlet_stay_number(std::string_view number) {
+  return number.find('/') == 12 && (number.starts_with('H') || number.starts_with('P'));
+}
+
 /// "H", 16 digits, "/" and the hospital's number.
 inline std::string relayed_invoice_number(const Salt& hash, const std::string& number) {
   return std::string("H").append(hash.hex(), 0, 16).append("/").append(number);

@@ -293,6 +293,25 @@ TEST_CASE("an equal total of one invoice is a sign if no hospital could compare 
   CHECK_FALSE(has_sign(true));
 }
 
+TEST_CASE("an equal total on the same days is a sign between two providers, at any time of day") {
+  const ClaimPayload one = Bill{}.payload();
+  ClaimPayload two = one;
+  two.admitted.value += 60'000;
+  two.invoices.front().number.insert(0, "No.");
+  InstitutionId reporter;
+  const auto has_sign = [&] {
+    return share_total_and_day(outline_of(one, {}, kOffsetMinutes), sum_of(one),
+                               outline_of(two, reporter, kOffsetMinutes), sum_of(two), false);
+  };
+  CHECK_FALSE(has_sign());
+  SECTION("another hospital") { reporter.bytes[0] = 1; }
+  SECTION("an outlet") { two.encounter_number = "P33020500017/7"; }
+  SECTION("another region") { two.encounter_number = "510100-0123456789abcdef01234567"; }
+  CHECK(has_sign());
+  two.admitted_day = two.discharged_day;  // a transfer
+  CHECK_FALSE(has_sign());
+}
+
 TEST_CASE("day tags show an overlap of inpatient stays from two common days on") {
   const auto stay = [](std::uint8_t first, std::uint8_t last) {
     contracts::EncounterState out;

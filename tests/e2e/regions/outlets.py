@@ -147,6 +147,12 @@ def outlets_are_apart(city, first, second, person, split):
         bundle = stay(number, copied, amount)
         bundles.resources(bundle, "Claim")[0]["identifier"][0]["value"] = "00731204"
         expect(outlet.settle(write(city, bundle)), state=[state])
+    copied = insured(city)
+    for outlet, number, hour, state in ((first, "58812399", 9, "agreed"), (second, "No.58812399", 15, "person_decides")):
+        bundle = stay(f"ZY-{hour}", copied)
+        bundles.resources(bundle, "Claim")[0]["identifier"][0]["value"] = number
+        bundles.resources(bundle, "Encounter")[0]["period"] = {"start": f"{DAY}T{hour:02}:00:00+08:00", "end": f"{DAY}T{hour:02}:30:00+08:00"}
+        expect(outlet.settle(write(city, bundle)), state=[state])
     coded = stay("ZY-3", insured(city), has_code=True)
     first.settle(write(city, coded))
     for command in ("preview", "settle"):

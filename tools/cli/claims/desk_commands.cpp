@@ -74,7 +74,7 @@ std::string shared_text(const json& other) {
       {"invoice_number", "the same invoice number"},
       {"items_and_time", "the same items at the same time"},
       {"items_and_number", "the same items and stay number"},
-      {"total_and_day", "the same total, and one was handed in"}};
+      {"total_and_day", "the same total on a common day"}};
   std::string out;
   for (const json& sign : other["signs"]) {
     const auto found = kSigns.find(sign.get<std::string>());

@@ -6,6 +6,7 @@
 #include "crypto/sealed_box.h"
 #include "crypto/signing.h"
 #include "formats/fhir/fhir.h"
+#include "ledger/evidence/evidence_facts.h"
 
 namespace baolian::node {
 namespace {

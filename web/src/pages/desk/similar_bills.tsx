@@ -26,10 +26,7 @@ const signWords = defineWords({
   invoice_number: ['票据号码相同', 'the same invoice number'],
   items_and_time: ['同一时间，费用明细相同', 'the same items at the same time'],
   items_and_number: ['住院号和费用明细相同', 'the same items and stay number'],
-  total_and_day: [
-    '金额相同，且其中一份为零星报销或证件号码不同',
-    'an equal total, and one was handed in or has another ID number',
-  ],
+  total_and_day: ['同日且金额相同', 'an equal total on a common day'],
 });
 
 function OtherBill({ other, bill }: { other: Similar; bill: Look['bill'] }) {
