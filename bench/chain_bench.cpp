@@ -194,7 +194,7 @@ void measure_windows(const ChainMaker& maker, Prng& prng) {
 Hash hash_of_index(const std::string& directory) {
   const auto store = ledger::open_rocksdb_store(directory + "/store");
   require(store.has_value(), "the store opens");
-  crypto::Sha256 hash;
+  crypto::Digest hash;
   Bytes from;
   for (;;) {
     const auto rows = (*store)->scan(ledger::Family::index, {}, from, 10'000);

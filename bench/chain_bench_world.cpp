@@ -17,13 +17,13 @@ constexpr std::size_t kGateway = 1;        // among the senders: of the first ho
 
 template <typename Id>
 Id numbered(std::string_view what, std::uint64_t number) {
-  const Hash hash = crypto::sha256(as_bytes(std::string(what) + std::to_string(number)));
+  const Hash hash = crypto::digest(as_bytes(std::string(what) + std::to_string(number)));
   return Id::from(hash.view().subspan(0, Id::kSize));
 }
 
 std::shared_ptr<const crypto::Signer> make_signer(std::uint64_t number) {
   const Hash seed = numbered<Hash>("chain bench key ", number);
-  return crypto::make_ed25519_signer(crypto::Secret::copy_of(seed.view()));
+  return crypto::make_signer(crypto::Secret::copy_of(seed.view()));
 }
 
 /// The simulator's world with keys that nobody can forge.
@@ -78,7 +78,7 @@ Result<std::unique_ptr<ChainMaker>> ChainMaker::open(const std::string& director
   TRY(auto store, ledger::open_rocksdb_store(directory + "/store"));
   TRY(out->chain_,
       ledger::Chain::open(std::move(store), genesis, contracts::genesis_writes(genesis)));
-  out->executor_ = std::make_unique<node::Executor>(*out->chain_, crypto::ed25519_verifier());
+  out->executor_ = std::make_unique<node::Executor>(*out->chain_, crypto::verifier());
   out->prng_ = Prng(1 + out->chain_->height().value);
   out->first_readings_ = Height{kPersons / kReadingsPerBlock + 1};
   if (out->chain_->height().value == 0) out->register_records();
@@ -117,7 +117,7 @@ void ChainMaker::append(std::vector<ledger::Operation> operations) {
     certificate.signatures.push_back(
         {static_cast<ValidatorIndex>(i),
          world_.node_signers[i]->sign_object(crypto::ObjectType::exec, world_.chain_id, Epoch{},
-                                             crypto::sha256(encode(certificate.vote)))});
+                                             crypto::digest(encode(certificate.vote)))});
   }
   executor_->put_certificate(certificate);
 }

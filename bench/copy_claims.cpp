@@ -51,7 +51,7 @@ const std::uint8_t* find(BytesView bytes, const Hash& id) {
 
 template <typename Id>
 Id copy_of(const Id& id, std::uint64_t number) {
-  return id_cast<Id>(crypto::sha256({id.view(), encode(number)}));
+  return id_cast<Id>(crypto::digest({id.view(), encode(number)}));
 }
 
 Original read_original(const ledger::StateReader& state, const node::LocalStore& local,
@@ -111,7 +111,7 @@ void add_local(const Original& original, std::uint64_t number, node::PaymentOrde
   }
   if (original.claim.phase == contracts::ClaimPhase::in_review) return;
   const auto kept = *node::KeptDecision::from_stored(with_new_ids(original.kept, original, number));
-  const Hash content = crypto::sha256(kept.file.content);
+  const Hash content = crypto::digest(kept.file.content);
   changes.put(node::kDecisions, content, kept);
   changes.put(node::kDecisionsByCommitment, {copy_of(original.decision, number), content}, {});
   const Hash decision = order.instruction.decision = node::decision_id(order.claim, 1);
@@ -128,7 +128,7 @@ void certify(ledger::Chain& chain, const ledger::Header& header, const crypto::S
   crypto::ExecCertificate certificate{header.epoch, {header.height, header_hash(header)}, {}};
   certificate.signatures.push_back(
       {0, signer.sign_object(crypto::ObjectType::exec, chain.chain_id(), header.epoch,
-                             crypto::sha256(encode(certificate.vote)))});
+                             crypto::digest(encode(certificate.vote)))});
   chain.put_certificate(certificate);
 }
 

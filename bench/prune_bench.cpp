@@ -50,7 +50,7 @@ std::uint64_t directory_bytes(const std::string& directory) {
 template <typename Id>
 Id numbered(std::uint64_t seed) {
   return Id::from(
-      BytesView(crypto::sha256(as_bytes(std::to_string(seed))).bytes).subspan(0, Id::kSize));
+      BytesView(crypto::digest(as_bytes(std::to_string(seed))).bytes).subspan(0, Id::kSize));
 }
 
 /// Makes, executes and certifies blocks of readings of one record.
@@ -131,7 +131,7 @@ class BlockMaker {
     crypto::ExecCertificate certificate;
     certificate.epoch = epoch.epoch;
     certificate.vote = {block.height, block.header_hash};
-    const Hash body = crypto::sha256(encode(certificate.vote));
+    const Hash body = crypto::digest(encode(certificate.vote));
     for (const auto& signer : world_.node_signers) {
       const auto index = crypto::validator_index(epoch, signer->public_key());
       if (!index) continue;

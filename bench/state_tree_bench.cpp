@@ -17,7 +17,7 @@ using Clock = std::chrono::steady_clock;
 Hash hash_of(std::uint64_t number) {
   Bytes bytes;
   append_big_endian(bytes, number, 8);
-  return crypto::sha256(bytes);
+  return crypto::digest(bytes);
 }
 
 double microseconds_since(Clock::time_point start) {

@@ -16,7 +16,7 @@ constexpr std::int64_t kOutlineDayMs = 86'400'000;
 /// A transfer gives two stays one common day.
 constexpr std::uint32_t kOverlapDaysMin = 2;
 
-Hash hash_of_text(std::string_view text) { return crypto::sha256(as_bytes(text)); }
+Hash hash_of_text(std::string_view text) { return crypto::digest(as_bytes(text)); }
 
 /// A bill without an invoice number has the id of its Claim instead. Ids such as "1" or "claim-1"
 /// repeat in each file of a hospital.

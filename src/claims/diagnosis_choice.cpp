@@ -41,7 +41,7 @@ void narrow(contracts::CodeMap& map, const AmbiguousDiagnosis& diagnosis, const 
 /// The regulator reads reasons without an order for the bill. So a reason names a candidate by a
 /// hash that only a holder of the bill, which has salts, can compare.
 std::string sealed_name(const Hash& bill, std::size_t place, const MapTarget& candidate) {
-  const Hash mark = crypto::sha256(as_bytes(bill.hex() + comparable_code(candidate.code)));
+  const Hash mark = crypto::digest(as_bytes(bill.hex() + comparable_code(candidate.code)));
   return std::string("第 ")
       .append(std::to_string(place + 1))
       .append(" 项诊断（校验码 ")
@@ -149,7 +149,7 @@ Result<void> DiagnosisChoice::add(const DecisionInput& input, std::string_view t
       is_excluded_ = is_excluded_ || is_excluded;
       finding_.append(finding_.empty() ? kFindingBegins : "；");
       finding_.append(
-          sealed_name(crypto::sha256(contracts::encode_bill(input.payload)), diagnosis.place, one));
+          sealed_name(crypto::digest(contracts::encode_bill(input.payload)), diagnosis.place, one));
       if (is_excluded) finding_.append("，属于责任免除");
       narrow(map_, diagnosis, one);
       return ok();
@@ -226,7 +226,7 @@ bool has_diagnosis_choice(const std::optional<contracts::Ruling>& ruling) {
 std::optional<contracts::Ruling> with_named_diagnoses(DecisionInput input) {
   std::optional<contracts::Ruling> out = std::exchange(input.ruling, std::nullopt);
   if (!has_diagnosis_choice(out)) return out;
-  const Hash bill = crypto::sha256(contracts::encode_bill(input.payload));
+  const Hash bill = crypto::digest(contracts::encode_bill(input.payload));
   for (const AmbiguousDiagnosis& diagnosis : ambiguous_diagnoses(input)) {
     for (const MapTarget& one : diagnosis.candidates) {
       const std::string sealed = sealed_name(bill, diagnosis.place, one);

@@ -160,7 +160,7 @@ Result<Verified> verify(Unverified message, const ChainId& chain, const crypto::
     if (envelope.kind == MessageKind::pre_prepare)
       signed_part = signed_part.first(consensus::kVoteBytes);
     if (!verifier.verify_object(epoch.validators[envelope.sender], *type, chain, envelope.epoch,
-                                crypto::sha256(signed_part), envelope.signature)) {
+                                crypto::digest(signed_part), envelope.signature)) {
       return fail(Errc::bad_signature, "message of validator " + std::to_string(envelope.sender) +
                                            " is not signed by it");
     }

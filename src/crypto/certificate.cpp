@@ -58,7 +58,7 @@ Result<void> check_certificate(const ExecCertificate& certificate, const ChainId
                                const EpochRecord& epoch, const Verifier& verifier) {
   TRY(check_epoch(certificate.epoch, epoch));
   return check_signatures(certificate.signatures, ObjectType::exec,
-                          sha256(encode(certificate.vote)), chain, epoch, verifier);
+                          digest(encode(certificate.vote)), chain, epoch, verifier);
 }
 
 Result<void> check_certificate(const VoteCertificate& certificate, ObjectType type,
@@ -66,7 +66,7 @@ Result<void> check_certificate(const VoteCertificate& certificate, ObjectType ty
                                const Verifier& verifier) {
   ASSERT(type == ObjectType::prepare || type == ObjectType::commit);
   TRY(check_epoch(certificate.epoch, epoch));
-  return check_signatures(certificate.signatures, type, sha256(encode(certificate.vote)), chain,
+  return check_signatures(certificate.signatures, type, digest(encode(certificate.vote)), chain,
                           epoch, verifier);
 }
 

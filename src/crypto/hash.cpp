@@ -97,21 +97,23 @@ __attribute__((target("sse4.2"))) std::uint32_t crc32c_by_instruction(std::uint3
 
 }  // namespace
 
-struct Sha256::State {
+struct Digest::State {
   Context context;
 };
 
-Sha256::Sha256() : state_(std::make_unique<State>()) {}
-Sha256::~Sha256() = default;
+Digest::Digest() : state_(std::make_unique<State>()) {}
+Digest::~Digest() = default;
 
-Sha256& Sha256::update(BytesView bytes) {
+Digest& Digest::update(BytesView bytes) {
   state_->context.update(bytes);
   return *this;
 }
 
-Hash Sha256::finish() { return state_->context.finish(); }
+Hash Digest::finish() { return state_->context.finish(); }
 
-Hash sha256(std::initializer_list<BytesView> parts) { return hash_in_domain({}, parts); }
+Hash digest(std::initializer_list<BytesView> parts) { return hash_in_domain({}, parts); }
+
+Hash sha256(BytesView bytes) { return digest(bytes); }
 
 Hash hash_in_domain(std::string_view domain, std::initializer_list<BytesView> parts) {
   Context context;
@@ -122,11 +124,11 @@ Hash hash_in_domain(std::string_view domain, std::initializer_list<BytesView> pa
 
 // A person's list needs an HMAC for each day. That of libsodium does not use the processor's SHA
 // instructions, and that of OpenSSL allocates a context for each key.
-Hash hmac_sha256(BytesView key, std::initializer_list<BytesView> parts) {
+Hash hmac(BytesView key, std::initializer_list<BytesView> parts) {
   constexpr std::uint8_t kInner = 0x36;
   constexpr std::uint8_t kOuter = 0x5c;
   std::array<std::uint8_t, SHA256_CBLOCK> pad{};
-  std::ranges::copy(key.size() > pad.size() ? sha256(key).view() : key, pad.begin());
+  std::ranges::copy(key.size() > pad.size() ? digest(key).view() : key, pad.begin());
   Context context;
   for (std::uint8_t& byte : pad) byte ^= kInner;
   context.update(pad);

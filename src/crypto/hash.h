@@ -45,14 +45,14 @@ inline constexpr std::string_view kPedersenH = "baolian pedersen second generato
 
 /// Incremental SHA-256 by OpenSSL, which uses the processor's SHA instructions if there are any.
 /// Not copyable, not thread-safe.
-class Sha256 {
+class Digest {
  public:
-  Sha256();
-  ~Sha256();
-  Sha256(const Sha256&) = delete;
-  Sha256& operator=(const Sha256&) = delete;
+  Digest();
+  ~Digest();
+  Digest(const Digest&) = delete;
+  Digest& operator=(const Digest&) = delete;
 
-  Sha256& update(BytesView bytes);
+  Digest& update(BytesView bytes);
   /// Returns the hash. The object is then ready for a new computation.
   Hash finish();
 
@@ -62,14 +62,18 @@ class Sha256 {
 };
 
 /// SHA-256 of the concatenated parts. Takes about 80 ns for 65 bytes.
-Hash sha256(std::initializer_list<BytesView> parts);
-inline Hash sha256(BytesView bytes) { return sha256({bytes}); }
+Hash digest(std::initializer_list<BytesView> parts);
+inline Hash digest(BytesView bytes) { return digest({bytes}); }
+
+/// For TLS pins and for checksums of files, which standard tools compare.
+Hash sha256(BytesView bytes);
+using Sha256 = Digest;
 
 /// H(domain || parts...).
 Hash hash_in_domain(std::string_view domain, std::initializer_list<BytesView> parts);
 
 /// HMAC-SHA256 (RFC 2104), for keyed tags and pseudonyms (vault/subject_keys.h).
-Hash hmac_sha256(BytesView key, std::initializer_list<BytesView> parts);
+Hash hmac(BytesView key, std::initializer_list<BytesView> parts);
 
 /// CRC-32C (Castagnoli) for records of the consensus log. It detects accidental damage, not
 /// manipulation. `seed` continues a computation: crc32c(b, crc32c(a)) is the CRC of a followed by

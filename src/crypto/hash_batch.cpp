@@ -78,7 +78,7 @@ bool hash_in_lanes(std::span<const HashJob> jobs) {
   std::size_t completed = 0;
   for (const HashJob& job : jobs) {
     if (job.message.empty() || job.message.size() > kLaneBytesMax) {
-      *job.out = sha256(job.message);
+      *job.out = digest(job.message);
       ++completed;
       continue;
     }
@@ -117,16 +117,16 @@ bool has_hash_lanes() {
 #endif
 }
 
-void sha256_many(std::span<const HashJob> jobs) {
+void digest_many(std::span<const HashJob> jobs) {
 #ifdef BAOLIAN_HAS_IPSEC_MB
   if (hash_in_lanes(jobs)) return;
 #endif
-  for (const HashJob& job : jobs) *job.out = sha256(job.message);
+  for (const HashJob& job : jobs) *job.out = digest(job.message);
 }
 
 void HashBatch::add(std::initializer_list<BytesView> parts, Hash& out) {
   if (!has_hash_lanes()) {
-    out = sha256(parts);
+    out = digest(parts);
     return;
   }
   for (const BytesView part : parts) append(messages_, part);
@@ -139,7 +139,7 @@ void HashBatch::finish() {
   for (std::size_t i = 0; i < jobs_.size(); ++i) {
     jobs_[i].message = BytesView(messages_).first(ends_[i]).subspan(i == 0 ? 0 : ends_[i - 1]);
   }
-  sha256_many(jobs_);
+  digest_many(jobs_);
   messages_.clear();
   ends_.clear();
   jobs_.clear();

@@ -12,7 +12,7 @@
 
 namespace baolian::crypto {
 
-/// False if sha256_many() is no faster than sha256() here: collecting messages is then wasted work.
+/// False if digest_many() is no faster than digest() here: collecting messages is then wasted work.
 bool has_hash_lanes();
 
 struct HashJob {
@@ -20,13 +20,13 @@ struct HashJob {
   Hash* out = nullptr;
 };
 
-/// Sets `*out` to sha256(message) for each job. Thread-safe. Requires: no `out` is in a message.
-void sha256_many(std::span<const HashJob> jobs);
+/// Sets `*out` to digest(message) for each job. Thread-safe. Requires: no `out` is in a message.
+void digest_many(std::span<const HashJob> jobs);
 
-/// Collects copies of messages for sha256_many(). Not for secrets: it does not wipe the copies.
+/// Collects copies of messages for digest_many(). Not for secrets: it does not wipe the copies.
 class HashBatch {
  public:
-  /// Sets `out` to sha256(parts), at the latest in finish(). `out` must not move until then.
+  /// Sets `out` to digest(parts), at the latest in finish(). `out` must not move until then.
   void add(std::initializer_list<BytesView> parts, Hash& out);
   /// The batch is then ready for new messages.
   void finish();

@@ -20,7 +20,7 @@ class Ed25519Verifier final : public Verifier {
  public:
   bool verify(const PublicKey& key, BytesView message, const Signature& signature) const override {
     if (!has_algorithm(key, Algorithm::ed25519)) return false;
-    const Hash all = sha256({key.view(), signature.view(), message});
+    const Hash all = digest({key.view(), signature.view(), message});
     Hash& place = valid_[read_big_endian(all.view().first(2)) % valid_.size()];
     if (const std::scoped_lock lock(mutex_); place == all) return true;
     if (crypto_sign_ed25519_verify_detached(signature.bytes.data(), message.data(), message.size(),
@@ -64,7 +64,7 @@ class Ed25519Signer final : public Signer {
 
 /// The hash of key and message, twice, because a signature has 64 bytes.
 Signature toy_signature(const PublicKey& key, BytesView message) {
-  const Hash half = sha256({key.view(), message});
+  const Hash half = digest({key.view(), message});
   Signature out;
   std::copy(half.bytes.begin(), half.bytes.end(), out.bytes.begin());
   std::copy(half.bytes.begin(), half.bytes.end(), out.bytes.begin() + Hash::kSize);
@@ -78,7 +78,7 @@ class ToySigner final : public Signer {
     // rest, because FixedBytesHash uses the last bytes of a key.
     Bytes raw{static_cast<std::uint8_t>(Algorithm::toy)};
     append_big_endian(raw, seed, sizeof seed);
-    const Hash tail = sha256(raw);
+    const Hash tail = digest(raw);
     append(raw, tail.view().first(PublicKey::kSize - raw.size()));
     public_key_ = PublicKey::from(raw);
   }
@@ -117,7 +117,7 @@ bool Verifier::verify_object(const PublicKey& key, ObjectType type, const ChainI
   return verify(key, signed_bytes(type, chain, epoch, body_hash), signature);
 }
 
-const Verifier& ed25519_verifier() {
+const Verifier& verifier() {
   static const Ed25519Verifier verifier;
   return verifier;
 }
@@ -127,7 +127,7 @@ Signature Signer::sign_object(ObjectType type, const ChainId& chain, Epoch epoch
   return sign(signed_bytes(type, chain, epoch, body_hash));
 }
 
-std::unique_ptr<Signer> make_ed25519_signer(const Secret& seed) {
+std::unique_ptr<Signer> make_signer(const Secret& seed) {
   return std::make_unique<Ed25519Signer>(seed);
 }
 

@@ -69,7 +69,7 @@ class Verifier {
 };
 
 /// The production verifier: Ed25519 by libsodium. It remembers recent valid signatures.
-const Verifier& ed25519_verifier();
+const Verifier& verifier();
 
 /// Owns a signing key. Signing the same message again gives the same signature. Thread-safe.
 class Signer {
@@ -83,14 +83,14 @@ class Signer {
 };
 
 /// An Ed25519 signer for a 32-byte seed. Requires: seed.size() == 32.
-std::unique_ptr<Signer> make_ed25519_signer(const Secret& seed);
+std::unique_ptr<Signer> make_signer(const Secret& seed);
 
 /// A random 32-byte seed.
 Secret new_seed();
 
 /// Signer and Verifier of the simulator. A signature is a hash of public key and message: it takes
 /// about a microsecond, and the public key suffices to forge it. The keys have Algorithm::toy,
-/// which ed25519_verifier() refuses.
+/// which verifier() refuses.
 std::unique_ptr<Signer> make_toy_signer(std::uint64_t seed);
 const Verifier& toy_verifier();
 

@@ -271,7 +271,7 @@ Result<void> check_subject_keys(const Genesis& genesis) {
 }  // namespace
 
 ChainId chain_id_of(const Genesis& genesis) {
-  return ChainId::from(crypto::sha256(encode(genesis)).view());
+  return ChainId::from(crypto::digest(encode(genesis)).view());
 }
 
 Result<void> check_genesis(const Genesis& genesis) {

@@ -76,16 +76,16 @@ class RangeChecker {
 
 Error bad_proof(const char* what) { return fail(Errc::bad_proof, what); }
 
-Hash empty_merkle_root() { return crypto::sha256(BytesView{}); }
+Hash empty_merkle_root() { return crypto::digest(BytesView{}); }
 
-Hash merkle_leaf_hash(BytesView leaf) { return crypto::sha256({{&kLeafPrefix, 1}, leaf}); }
+Hash merkle_leaf_hash(BytesView leaf) { return crypto::digest({{&kLeafPrefix, 1}, leaf}); }
 
 Hash merkle_node_hash(const Hash& left, const Hash& right) {
   std::array<std::uint8_t, 1 + 2 * Hash::kSize> bytes;
   bytes[0] = kNodePrefix;
   std::copy(left.bytes.begin(), left.bytes.end(), bytes.begin() + 1);
   std::copy(right.bytes.begin(), right.bytes.end(), bytes.begin() + 1 + Hash::kSize);
-  return crypto::sha256(bytes);
+  return crypto::digest(bytes);
 }
 
 std::vector<Hash> merkle_parents(std::span<const Hash> level) {

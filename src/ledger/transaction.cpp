@@ -17,7 +17,7 @@ Hash cosign_body_hash(const Operation& operation, const Cosignature& cosignature
                         .nonce = cosignature.nonce,
                         .not_after = cosignature.not_after,
                         .operation_hash = operation_hash(operation)};
-  return crypto::sha256(encode(body));
+  return crypto::digest(encode(body));
 }
 
 /// H(body) is both the transaction's id and the hash that is signed.
@@ -31,13 +31,13 @@ bool is_signing_algorithm(const PublicKey& key) {
 
 }  // namespace
 
-TxId tx_id(const TransactionBody& body) { return TxId::from(crypto::sha256(encode(body)).view()); }
+TxId tx_id(const TransactionBody& body) { return TxId::from(crypto::digest(encode(body)).view()); }
 
 TxId tx_id_of_canonical(BytesView canonical_transaction) {
   ASSERT(canonical_transaction.size() > Signature::kSize);
   const BytesView body =
       canonical_transaction.first(canonical_transaction.size() - Signature::kSize);
-  return TxId::from(crypto::sha256(body).view());
+  return TxId::from(crypto::digest(body).view());
 }
 
 TxHash tx_hash(BytesView canonical_transaction) {

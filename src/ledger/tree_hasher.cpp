@@ -24,7 +24,7 @@ BytesView fill_message(NodeMessage& out, std::uint8_t prefix, const Hash& left, 
 TreeHasher::Node TreeHasher::add(std::uint8_t prefix, Node left, Node right, Hash& out) {
   if (!crypto::has_hash_lanes()) {
     NodeMessage message;
-    out = crypto::sha256(fill_message(message, prefix, *left.hash, *right.hash));
+    out = crypto::digest(fill_message(message, prefix, *left.hash, *right.hash));
     return {&out};
   }
   // The inputs of so many steps are still in the processor's cache.
@@ -46,7 +46,7 @@ void TreeHasher::finish() {
       const Step& step = steps[i];
       jobs[i] = {fill_message(messages[i], step.prefix, *step.left, *step.right), step.out};
     }
-    crypto::sha256_many(jobs);
+    crypto::digest_many(jobs);
     steps.clear();
   }
   step_count_ = 0;

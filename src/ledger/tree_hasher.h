@@ -1,4 +1,4 @@
-/// Hashes the nodes of binary trees level by level, so that crypto::sha256_many() gets many
+/// Hashes the nodes of binary trees level by level, so that crypto::digest_many() gets many
 /// independent messages.
 #pragma once
 

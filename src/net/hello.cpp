@@ -4,7 +4,7 @@ namespace baolian::net {
 
 SignedHello sign_hello(Hello hello, const crypto::Signer& signer) {
   ASSERT(hello.node == signer.public_key());
-  const Hash body_hash = crypto::sha256(encode(hello));
+  const Hash body_hash = crypto::digest(encode(hello));
   const Signature signature =
       signer.sign_object(crypto::ObjectType::hello, hello.chain_id, Epoch{0}, body_hash);
   return {hello, signature};
@@ -24,7 +24,7 @@ Result<Hello> verify_hello(BytesView bytes, const HelloExpectation& expected,
   if (hello.session != expected.session) {
     return fail(Errc::tls_failed, "the HELLO was made for another TLS session or direction");
   }
-  const Hash body_hash = crypto::sha256(encode(hello));
+  const Hash body_hash = crypto::digest(encode(hello));
   if (!verifier.verify_object(hello.node, crypto::ObjectType::hello, hello.chain_id, Epoch{0},
                               body_hash, message.signature)) {
     return fail(Errc::bad_signature, "the signature of the HELLO is not valid");

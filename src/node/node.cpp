@@ -203,7 +203,7 @@ Result<void> Node::State::open_replica() {
   replica_config.archive = archive;
   replica_config.directory = config.data_directory;
   replica_config.genesis = genesis;
-  replica_config.signer = crypto::make_ed25519_signer(*seed);
+  replica_config.signer = crypto::make_signer(*seed);
   replica_config.log_segment_bytes = config.log_segment_mib * 1024 * 1024;
   replica_config.driver.flush_quiet_ms = config.store_flush_ms;
   replica_config.on_alarm = [this](const std::string& reason) {

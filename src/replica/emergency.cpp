@@ -64,7 +64,7 @@ bool sign_certificate(crypto::ExecCertificate& certificate, const crypto::EpochR
   if (!index) return false;
   const crypto::IndexedSignature own{
       *index, signer.sign_object(crypto::ObjectType::exec, chain, epoch.epoch,
-                                 crypto::sha256(encode(certificate.vote)))};
+                                 crypto::digest(encode(certificate.vote)))};
   auto& all = certificate.signatures;
   const auto at = std::lower_bound(all.begin(), all.end(), own);
   if (at == all.end() || at->validator != own.validator) all.insert(at, own);
@@ -304,7 +304,7 @@ Result<void> sign_emergency_block(EmergencyBlock& block, const crypto::Signer& s
 }
 
 std::size_t count_signatures(const EmergencyBlock& block, const crypto::Verifier& verifier) {
-  const Hash vote = crypto::sha256(encode(block.certificate.vote));
+  const Hash vote = crypto::digest(encode(block.certificate.vote));
   const auto& keys = block.epoch.validators;
   std::set<std::size_t> signers;
   for (const crypto::IndexedSignature& one : block.certificate.signatures) {

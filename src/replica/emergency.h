@@ -95,10 +95,10 @@ SignedReport sign_report(SurvivorReport report, const crypto::Signer& signer);
 /// Returns: Errc::bad_argument with the reason if the reports are too few or do not fit together;
 /// Errc::bad_signature.
 Result<PlanFile> make_plan(std::vector<SignedReport> reports,
-                           const crypto::Verifier& verifier = crypto::ed25519_verifier());
+                           const crypto::Verifier& verifier = crypto::verifier());
 /// Checks that the plan follows from its reports. Returns: as make_plan().
 Result<void> check_plan(const PlanFile& file,
-                        const crypto::Verifier& verifier = crypto::ed25519_verifier());
+                        const crypto::Verifier& verifier = crypto::verifier());
 /// Adds a security administrator's signature.
 void add_signature(PlanFile& file, const crypto::Signer& signer);
 

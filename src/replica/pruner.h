@@ -25,7 +25,7 @@ class Pruner {
   struct Config {
     std::uint64_t retention_ms = 0;  ///< a span may be pruned when its last block is older
     std::uint64_t poll_ms = 60'000;  ///< time between two checks for old spans
-    const crypto::Verifier* verifier = &crypto::ed25519_verifier();
+    const crypto::Verifier* verifier = &crypto::verifier();
   };
   struct Ports {
     const ledger::Chain& chain;

@@ -54,7 +54,7 @@ class Replica {
     std::string directory;  ///< holds log/ and store/; must exist
     ledger::Genesis genesis;
     std::shared_ptr<const crypto::Signer> signer;  ///< the node's consensus key
-    const crypto::Verifier* verifier = &crypto::ed25519_verifier();
+    const crypto::Verifier* verifier = &crypto::verifier();
     std::size_t verify_threads = 1;
     std::size_t log_segment_bytes = 16 * 1024 * 1024;
     std::shared_ptr<const ledger::Archive> archive;  ///< for pruned blocks; may be null

@@ -14,7 +14,7 @@ namespace {
 std::vector<Bytes> chunks_of(const ledger::StateSnapshot& cut) {
   std::vector<ledger::StateChunk> chunks(ledger::kChunkCount);
   for (ledger::KeyValue& row : cut.rows->scan({}, {}, SIZE_MAX)) {
-    const std::uint16_t number = ledger::chunk_number(crypto::sha256(row.key));
+    const std::uint16_t number = ledger::chunk_number(crypto::digest(row.key));
     chunks[number].rows.push_back({std::move(row.key), std::move(row.value)});
   }
   std::vector<Bytes> out;

@@ -182,7 +182,7 @@ Hash Trace::finish() const {
   Encoder encoder(words);
   encoder.integer(low_);
   encoder.integer(high_);
-  return crypto::sha256(words);
+  return crypto::digest(words);
 }
 
 }  // namespace baolian::sim

@@ -76,7 +76,7 @@ node::MessageClass class_of(MessageKind kind) {
 }
 
 Signature Forge::sign(crypto::ObjectType type, BytesView body) const {
-  return signer_->sign_object(type, chain_, epoch_, crypto::sha256(body));
+  return signer_->sign_object(type, chain_, epoch_, crypto::digest(body));
 }
 
 node::SharedBytes Forge::message_as(MessageKind kind, Bytes body,
@@ -92,7 +92,7 @@ node::SharedBytes Forge::message_as(MessageKind kind, Bytes body,
     if (kind == MessageKind::pre_prepare && part.size() > consensus::kVoteBytes) {
       part = part.first(consensus::kVoteBytes);
     }
-    envelope.signature = signer_->sign_object(*type, chain, epoch, crypto::sha256(part));
+    envelope.signature = signer_->sign_object(*type, chain, epoch, crypto::digest(part));
   }
   return std::make_shared<const Bytes>(encode(envelope));
 }

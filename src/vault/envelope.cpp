@@ -40,7 +40,7 @@ Result<crypto::Secret> decrypt_record(const contracts::RecordRef& record,
     return fail(Errc::wrong_record_version, "the wrap is of another record or version");
   }
   const Commitment made =
-      record_commitment(record, content.salt, content.plaintext_hash, crypto::sha256(ciphertext));
+      record_commitment(record, content.salt, content.plaintext_hash, crypto::digest(ciphertext));
   if (made != commitment) {
     return fail(Errc::bad_commitment,
                 "salt, plaintext hash or ciphertext do not make the commitment on the chain");
@@ -49,7 +49,7 @@ Result<crypto::Secret> decrypt_record(const contracts::RecordRef& record,
   TRY(crypto::Secret plaintext, crypto::decrypt_stream(key, associated_data(record), ciphertext));
   // secretstream does not commit to its key, so another key may open this ciphertext to another
   // text. Only this check detects it.
-  if (crypto::sha256(plaintext.view()) != content.plaintext_hash) {
+  if (crypto::digest(plaintext.view()) != content.plaintext_hash) {
     return fail(Errc::bad_commitment, "the opened text is not the one that was committed to");
   }
   return plaintext;
@@ -81,14 +81,14 @@ Result<SealedRecord> seal_record(const contracts::RecordRef& record, BytesView p
   content.record_version = record.version;
   crypto::fill_random(content.data_key.bytes);
   content.salt = crypto::new_salt();
-  content.plaintext_hash = crypto::sha256(plaintext);
+  content.plaintext_hash = crypto::digest(plaintext);
 
   SealedRecord out;
   out.record = record;
   const auto key = crypto::Secret::copy_of(content.data_key.view());
   out.ciphertext = crypto::encrypt_stream(key, associated_data(record), plaintext);
   out.commitment = record_commitment(record, content.salt, content.plaintext_hash,
-                                     crypto::sha256(out.ciphertext));
+                                     crypto::digest(out.ciphertext));
   Bytes encoded;
   encoded.reserve(kWrapBytesMax);
   Encoder(encoded).value(content);

@@ -204,7 +204,7 @@ Result<RecordStore::SealedWrap> RecordStore::seal_wrap(const contracts::RecordRe
                 "the record here is not the one that was registered: " + same.error().context);
   }
   TRY(Bytes wrap, crypto::seal(reader, content.view()));
-  return SealedWrap{std::move(wrap), crypto::sha256(sealed)};
+  return SealedWrap{std::move(wrap), crypto::digest(sealed)};
 }
 
 Result<Bytes> RecordStore::put_outgoing(const GrantId& grant, BytesView sealed_wrap) {

@@ -40,7 +40,7 @@ Result<Delivery> ReleaseGate::deliver(const CertifiedOperation& release, const G
   if (content.wrap_hash != delivery_hash(*wrap)) {
     return not_proved("the release names another wrap");
   }
-  if (content.ciphertext_hash != crypto::sha256(ciphertext) ||
+  if (content.ciphertext_hash != crypto::digest(ciphertext) ||
       content.commitment != grant.commitment) {
     return not_proved("the release names another record");
   }
@@ -52,7 +52,7 @@ Result<void> ReleaseGate::accept(const Delivery& delivery, const GrantFacts& gra
   TRY(const contracts::RecordsRelease content,
       applied_release(delivery.release, grant.grant, trust));
   if (content.wrap_hash != delivery_hash(delivery.sealed_wrap) ||
-      content.ciphertext_hash != crypto::sha256(delivery.ciphertext)) {
+      content.ciphertext_hash != crypto::digest(delivery.ciphertext)) {
     return not_proved("the release names other bytes");
   }
   if (content.commitment != grant.commitment) return not_proved("the release names another record");

@@ -41,7 +41,7 @@ struct NumberedKey {
   NumberedKey clone() const { return {number, secret.clone()}; }
   /// The number alone is not unique: a node that was restored can reach it a second time.
   std::string name() const {
-    const Hash check = crypto::hmac_sha256(secret.view(), {as_bytes("check value")});
+    const Hash check = crypto::hmac(secret.view(), {as_bytes("check value")});
     return std::to_string(number) + "-" + to_hex(check.view().first(8));
   }
   Bytes head(StorageKeys::Form form) const {
@@ -90,8 +90,8 @@ struct StorageKeys::State {
   void set_first(const Secret& key) {
     present = {1, key.clone()};
     for (std::size_t i = 0; i < kHashKeys.size(); ++i) {
-      hash_keys[i] = Secret::copy_of(
-          crypto::hmac_sha256(key.view(), {as_bytes(kHashKeys[i].derived_with)}).view());
+      hash_keys[i] =
+          Secret::copy_of(crypto::hmac(key.view(), {as_bytes(kHashKeys[i].derived_with)}).view());
     }
   }
   std::shared_ptr<State> only_present() const {

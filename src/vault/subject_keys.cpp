@@ -63,7 +63,7 @@ bool is_right_key(const crypto::Keystore::Entry& entry, const InstitutionId& aud
 
 template <typename Tag>
 Tag tag(const crypto::Secret& key, std::initializer_list<BytesView> parts) {
-  return Tag::from(crypto::hmac_sha256(key.view(), parts).view());
+  return Tag::from(crypto::hmac(key.view(), parts).view());
 }
 
 }  // namespace

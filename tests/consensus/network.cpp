@@ -45,7 +45,7 @@ SharedBytes signed_message(const crypto::EpochRecord& epoch, MessageKind kind,
   envelope.epoch = epoch.epoch;
   envelope.sender = sender;
   envelope.signature =
-      toy_signer(sender).sign_object(type, toy_chain(), epoch.epoch, crypto::sha256(part));
+      toy_signer(sender).sign_object(type, toy_chain(), epoch.epoch, crypto::digest(part));
   envelope.body = std::move(body);
   return std::make_shared<const Bytes>(encode(envelope));
 }
@@ -63,7 +63,7 @@ crypto::ExecCertificate exec_certificate(const crypto::EpochRecord& epoch, Heigh
   crypto::ExecCertificate out;
   out.epoch = epoch.epoch;
   out.vote = {height, header_hash};
-  const Hash hash = crypto::sha256(encode(out.vote));
+  const Hash hash = crypto::digest(encode(out.vote));
   for (const ValidatorIndex signer : signers) {
     out.signatures.push_back(
         {signer,
@@ -78,7 +78,7 @@ crypto::VoteCertificate vote_certificate(const crypto::EpochRecord& epoch, crypt
   crypto::VoteCertificate out;
   out.epoch = epoch.epoch;
   out.vote = vote;
-  const Hash hash = crypto::sha256(encode(vote));
+  const Hash hash = crypto::digest(encode(vote));
   for (const ValidatorIndex signer : signers) {
     out.signatures.push_back(
         {signer, toy_signer(signer).sign_object(type, toy_chain(), epoch.epoch, hash)});
@@ -298,13 +298,13 @@ void Network::watch(std::size_t from, const Send& send) {
     const auto body = decode<pbft::ViewChange>(envelope->body);
     REQUIRE(body.has_value());
     key = {envelope->sender, kind, body->new_view.value, 0};
-    digest = crypto::sha256(envelope->body);
+    digest = crypto::digest(envelope->body);
     watch_view_change(*envelope);
   } else if (kind == MessageKind::new_view) {
     const auto body = decode<pbft::NewView>(envelope->body);
     REQUIRE(body.has_value());
     key = {envelope->sender, kind, body->view.value, 0};
-    digest = crypto::sha256(envelope->body);
+    digest = crypto::digest(envelope->body);
   } else {
     return;
   }

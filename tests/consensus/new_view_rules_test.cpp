@@ -55,9 +55,9 @@ TEST_CASE("pbft V5: the primary sends NEW-VIEW with Q VIEW-CHANGEs for its view"
   for (std::size_t i = 0; i < 3; ++i) {
     const std::array<ValidatorIndex, 3> senders = {0, 1, 3};
     CHECK(sent.view_changes[i].sender == senders[i]);
-    CHECK(sent.view_changes[i].message_hash == crypto::sha256(encode(ViewChangeBench::asks(1))));
+    CHECK(sent.view_changes[i].message_hash == crypto::digest(encode(ViewChangeBench::asks(1))));
   }
-  CHECK(sent.proposals_hash == crypto::sha256(encode(pbft::NewViewProposals{{1}, {0}, {}})));
+  CHECK(sent.proposals_hash == crypto::digest(encode(pbft::NewViewProposals{{1}, {0}, {}})));
   for (const Send& send : bench.all_sends()) {
     if (decode<Envelope>(*send.bytes)->kind != MessageKind::new_view) continue;
     CHECK_FALSE(send.to.has_value());
@@ -183,12 +183,12 @@ TEST_CASE("pbft V6: O of the primary is the reference function of the VIEW-CHANG
     std::map<Hash, pbft::ViewChange> by_hash;
     for (const ValidatorIndex other : bench.others(bench.quorum() - 1)) {
       const auto body = random_view_change(bench, random, view);
-      by_hash[crypto::sha256(encode(body))] = body;
+      by_hash[crypto::digest(encode(body))] = body;
       REQUIRE(bench.view_change(other, body) == RejectReason::none);
     }
     bench.persist_all();
     const auto own = bench.own_view_change();
-    by_hash[crypto::sha256(encode(own))] = own;
+    by_hash[crypto::digest(encode(own))] = own;
     REQUIRE(bench.all_sent(MessageKind::new_view).size() == 1);
     const auto sent = bench.body_of<pbft::NewView>(bench.all_sent(MessageKind::new_view)[0]);
     REQUIRE(sent.view_changes.size() == bench.quorum());
@@ -198,7 +198,7 @@ TEST_CASE("pbft V6: O of the primary is the reference function of the VIEW-CHANG
       named.push_back(by_hash[reference.message_hash]);
     }
     const auto expected = reference_proposals(bench.epoch(), {view}, named);
-    CHECK(sent.proposals_hash == crypto::sha256(encode(expected)));
+    CHECK(sent.proposals_hash == crypto::digest(encode(expected)));
     CHECK(bench.status().certified == expected.checkpoint);
     // Null batches need nothing and are voted for at once, the others are fetched.
     const auto votes = bench.votes(MessageKind::prepare);
@@ -261,7 +261,7 @@ TEST_CASE("pbft V6: a backup believes the reference function, and no other O",
       ++proposals.checkpoint;
       proposals.digests.erase(proposals.digests.begin());
     }
-    wrong.body.proposals_hash = crypto::sha256(encode(proposals));
+    wrong.body.proposals_hash = crypto::digest(encode(proposals));
     wrong.message = bench.sealed(wrong.body, 1);
     CHECK(bench.relay(wrong) == RejectReason::bad_digest);
     CHECK(bench.pending_records(RecordType::view_enter) == 0);
@@ -327,7 +327,7 @@ TEST_CASE("pbft V6: two certificates of one height and view with different diges
   Asked asked = {{0, one}, {1, ViewChangeBench::asks(1)}, {3, one}};
   auto made = bench.new_view(1, asked);
   made.view_changes[2] = bench.view_change_message(3, two);
-  made.body.view_changes[2].message_hash = crypto::sha256(encode(two));
+  made.body.view_changes[2].message_hash = crypto::digest(encode(two));
   made.message = bench.sealed(made.body, 1);
   bench.relay(made);
   REQUIRE(bench.effects<Stop>().size() == 1);
@@ -383,15 +383,15 @@ TEST_CASE("pbft V7: a NEW-VIEW rests on Q distinct senders, no more, no fewer", 
   auto twice = bench.new_view(1, {{0, body}, {3, body}});
   auto other = body;
   other.prepared = {bench.prepared(0, 1)};
-  twice.body.view_changes.push_back({3, crypto::sha256(encode(other))});
+  twice.body.view_changes.push_back({3, crypto::digest(encode(other))});
   std::sort(twice.body.view_changes.begin(), twice.body.view_changes.end());
   twice.view_changes = {bench.view_change_message(0, body)};
   for (std::size_t i = 1; i < 3; ++i) {
-    const bool first = twice.body.view_changes[i].message_hash == crypto::sha256(encode(body));
+    const bool first = twice.body.view_changes[i].message_hash == crypto::digest(encode(body));
     twice.view_changes.push_back(bench.view_change_message(3, first ? body : other));
   }
   twice.body.proposals_hash =
-      crypto::sha256(encode(reference_proposals(bench.epoch(), {1}, {body, body, other})));
+      crypto::digest(encode(reference_proposals(bench.epoch(), {1}, {body, body, other})));
   twice.message = bench.sealed(twice.body, 1);
   refuse(twice);
   // A sender that is no validator.

@@ -59,7 +59,7 @@ TEST_CASE("pbft N1: a second digest for the same view and height is evidence, th
        {std::pair{evidence.first_body, evidence.first_signature},
         std::pair{evidence.second_body, evidence.second_signature}}) {
     CHECK(crypto::toy_verifier().verify_object(bench.epoch().validators[0], evidence.type,
-                                               toy_chain(), evidence.epoch, crypto::sha256(body),
+                                               toy_chain(), evidence.epoch, crypto::digest(body),
                                                signature));
   }
   CHECK(evidence.first_body != evidence.second_body);

@@ -44,7 +44,7 @@ class RaftBench : public Bench {
     entry.leader = leader;
     entry.signature =
         toy_signer(leader).sign_object(crypto::ObjectType::raft_entry, toy_chain(), epoch().epoch,
-                                       crypto::sha256(encode(entry.vote)));
+                                       crypto::digest(encode(entry.vote)));
     return entry;
   }
   struct Prev {

@@ -953,7 +953,7 @@ TEST_CASE("raft R13: what a leader appends is signed so that others can prove it
   CHECK(entry.leader == 1);
   CHECK(crypto::toy_verifier().verify_object(bench.epoch().validators[1],
                                              crypto::ObjectType::raft_entry, toy_chain(), {0},
-                                             crypto::sha256(encode(entry.vote)), entry.signature));
+                                             crypto::digest(encode(entry.vote)), entry.signature));
 }
 
 TEST_CASE("raft R13: two entries of one leader for a term and index are evidence",
@@ -970,7 +970,7 @@ TEST_CASE("raft R13: two entries of one leader for a term and index are evidence
        {std::pair{evidence.first_body, evidence.first_signature},
         std::pair{evidence.second_body, evidence.second_signature}}) {
     CHECK(crypto::toy_verifier().verify_object(bench.epoch().validators[0], evidence.type,
-                                               toy_chain(), evidence.epoch, crypto::sha256(body),
+                                               toy_chain(), evidence.epoch, crypto::digest(body),
                                                signature));
   }
 }

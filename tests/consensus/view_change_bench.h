@@ -85,7 +85,7 @@ class ViewChangeBench : public Bench {
   }
   /// Some header hash for a height that this engine has not executed.
   static Hash hash_at(std::uint64_t height) {
-    return crypto::sha256(bare_header({height}, {}, {}));
+    return crypto::digest(bare_header({height}, {}, {}));
   }
   /// Q PREPAREs, none of this engine.
   crypto::VoteCertificate prepared(const crypto::Vote& vote) const {
@@ -96,7 +96,7 @@ class ViewChangeBench : public Bench {
     return prepared({{view}, {height}, digest_at(height, salt)});
   }
   static Hash digest_at(std::uint64_t height, std::uint64_t salt = 1) {
-    return crypto::sha256(bare_header({height}, {}, {}, {salt}));
+    return crypto::digest(bare_header({height}, {}, {}, {salt}));
   }
 
   // ---------------------------------------------------------------- NEW-VIEW
@@ -112,12 +112,12 @@ class ViewChangeBench : public Bench {
     out.body.view = {view};
     std::vector<pbft::ViewChange> bodies;
     for (const auto& [sender, body] : asked) {
-      out.body.view_changes.push_back({sender, crypto::sha256(encode(body))});
+      out.body.view_changes.push_back({sender, crypto::digest(encode(body))});
       out.view_changes.push_back(view_change_message(sender, body));
       bodies.push_back(body);
     }
     out.proposals = reference_proposals(epoch(), {view}, bodies);
-    out.body.proposals_hash = crypto::sha256(encode(out.proposals));
+    out.body.proposals_hash = crypto::digest(encode(out.proposals));
     out.message = sealed(out.body, primary_of(view));
     return out;
   }

@@ -574,7 +574,7 @@ TEST_CASE("pbft S5: a peer in view change gets the own VIEW-CHANGE, and any by h
   CHECK(to_peer == 1);
 
   bench.forget_sent();
-  CHECK(bench.fetch(2, {9, consensus::FetchViewChange{3, crypto::sha256(encode(theirs))}}) ==
+  CHECK(bench.fetch(2, {9, consensus::FetchViewChange{3, crypto::digest(encode(theirs))}}) ==
         RejectReason::none);
   const auto replies = bench.replies<consensus::ReplyViewChange>();
   REQUIRE(replies.size() == 1);
@@ -587,7 +587,7 @@ TEST_CASE("pbft S5: a peer in view change gets the own VIEW-CHANGE, and any by h
   bench.pass(200);
   bench.forget_sent();
   CHECK(bench.fetch(2, {11, consensus::FetchViewChange{
-                                1, crypto::sha256(encode(bench.body_of<pbft::ViewChange>(
+                                1, crypto::digest(encode(bench.body_of<pbft::ViewChange>(
                                        *decode<Envelope>(own))))}}) == RejectReason::none);
   CHECK(bench.replies<consensus::ReplyViewChange>().size() == 1);  // its own too
 }

@@ -95,7 +95,7 @@ class Scenes {
       const auto statement = ledger::state_person(chain_.chain().chain_id(), subject.audience,
                                                   subject.value, "330200197001010018", end_,
                                                   *world_.actor("bureau").signer, make_id<Salt>(5));
-      REQUIRE(draft->add_person(statement, chain_.chain(), crypto::ed25519_verifier()).has_value());
+      REQUIRE(draft->add_person(statement, chain_.chain(), crypto::verifier()).has_value());
     }
     auto file = ledger::finish_evidence(chain_.chain(), *draft);
     REQUIRE(file.has_value());

@@ -50,7 +50,7 @@ std::shared_ptr<const crypto::Signer> signer_of(std::uint64_t n) {
   Bytes seed(32, 0);
   append_big_endian(seed, n, 8);
   seed.resize(40);
-  return crypto::make_ed25519_signer(crypto::Secret::copy_of(BytesView(seed).last(32)));
+  return crypto::make_signer(crypto::Secret::copy_of(BytesView(seed).last(32)));
 }
 
 const Salt kListSalt = make_id<Salt>(77);
@@ -158,7 +158,7 @@ void World::start() {
 }
 
 BlockContext World::block() const {
-  return {genesis_, epoch_, chain_id_, height_, now, crypto::ed25519_verifier(), is_emergency};
+  return {genesis_, epoch_, chain_id_, height_, now, crypto::verifier(), is_emergency};
 }
 
 ledger::TransactionBody World::body(const std::string& sender,
@@ -213,7 +213,7 @@ void World::idle_block(std::size_t operations) {
   run_body(body("bureau", std::vector<ledger::Operation>(operations, nothing)));
 }
 
-PersonKey::PersonKey() : signer(crypto::make_ed25519_signer(crypto::new_seed())) {}
+PersonKey::PersonKey() : signer(crypto::make_signer(crypto::new_seed())) {}
 PersonKey::PersonKey(std::uint64_t n) : signer(signer_of(1'000'000 + n)) {}
 
 ConsentRegisterKey registration_of(const SubjectId& subject, const PersonKey& person) {

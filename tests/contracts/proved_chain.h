@@ -57,7 +57,7 @@ class ProvedChain {
     return ledger::make_log_evidence(*chain_, log, from, to, fact_reader(), version);
   }
   ledger::Verification verify(const std::string& file) const {
-    return ledger::verify_evidence(file, genesis_, crypto::ed25519_verifier(), fact_reader());
+    return ledger::verify_evidence(file, genesis_, crypto::verifier(), fact_reader());
   }
 
   const ledger::Chain& chain() const { return *chain_; }
@@ -67,7 +67,7 @@ class ProvedChain {
     crypto::ExecCertificate certificate;
     certificate.epoch = header.epoch;
     certificate.vote = {.height = header.height, .header_hash = ledger::header_hash(header)};
-    const Hash body = crypto::sha256(encode(certificate.vote));
+    const Hash body = crypto::digest(encode(certificate.vote));
     certificate.signatures = {{.validator = 0,
                                .signature = validator_.sign_object(
                                    crypto::ObjectType::exec, header.chain_id, header.epoch, body)}};

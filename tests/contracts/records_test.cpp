@@ -174,7 +174,7 @@ TEST_CASE("read: an originator's signature serves once, in the nonce window of i
   CHECK(c.world.run("A", read, {signed_with(5000)}).code() == Code::originator_nonce_used);
   CHECK(c.world.run("A", read, {signed_with(3976)}).code() == Code::originator_nonce_too_old);
   CHECK(c.world.run("A", read, {signed_with(4999)}).applied());
-  const auto unknown = crypto::make_ed25519_signer(crypto::new_seed());
+  const auto unknown = crypto::make_signer(crypto::new_seed());
   const auto forged = ledger::cosign(make_operation(read, RequestId{}),
                                      ledger::Capacity::originator, c.world.institution("A"),
                                      Nonce{1}, c.world.now + kMinute, c.world.chain_id(), *unknown);

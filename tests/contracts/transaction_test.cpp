@@ -254,7 +254,7 @@ TEST_CASE("only registered, valid attestors of the genesis kinds attest", "[cosi
 TEST_CASE("a key of nobody cannot attest", "[cosignature]") {
   World world;
   const auto give = care_consent(world, 1, "B");
-  const auto person = crypto::make_ed25519_signer(crypto::new_seed());
+  const auto person = crypto::make_signer(crypto::new_seed());
   const auto signature = ledger::cosign(make_operation(give, RequestId{}),
                                         ledger::Capacity::attestor, world.institution("A"), Nonce{},
                                         world.now + kMinute, world.chain_id(), *person);

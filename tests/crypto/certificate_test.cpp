@@ -14,7 +14,7 @@ class Committee {
  public:
   explicit Committee(std::uint8_t size = 4) {
     for (std::uint8_t i = 0; i < size; ++i) {
-      signers_.push_back(make_ed25519_signer(Secret::copy_of(Bytes(32, i))));
+      signers_.push_back(make_signer(Secret::copy_of(Bytes(32, i))));
     }
     std::sort(signers_.begin(), signers_.end(),
               [](const auto& a, const auto& b) { return a->public_key() < b->public_key(); });
@@ -31,10 +31,10 @@ class Committee {
 
   ExecCertificate exec(const std::vector<ValidatorIndex>& by) const {
     ExecCertificate out{.epoch = record.epoch,
-                        .vote = {.height = Height{9}, .header_hash = sha256(as_bytes("header"))},
+                        .vote = {.height = Height{9}, .header_hash = digest(as_bytes("header"))},
                         .signatures = {}};
     for (const ValidatorIndex index : by) {
-      out.signatures.push_back(sign(index, ObjectType::exec, sha256(encode(out.vote))));
+      out.signatures.push_back(sign(index, ObjectType::exec, digest(encode(out.vote))));
     }
     return out;
   }
@@ -44,13 +44,13 @@ class Committee {
                         .vote = {.view = View{2}, .height = Height{9}, .digest = {}},
                         .signatures = {}};
     for (const ValidatorIndex index : by) {
-      out.signatures.push_back(sign(index, type, sha256(encode(out.vote))));
+      out.signatures.push_back(sign(index, type, digest(encode(out.vote))));
     }
     return out;
   }
 
   Result<void> check(const ExecCertificate& certificate) const {
-    return check_certificate(certificate, chain, record, ed25519_verifier());
+    return check_certificate(certificate, chain, record, verifier());
   }
 
   EpochRecord record;
@@ -73,9 +73,8 @@ TEST_CASE("certificate: every quorum of the validators is accepted", "[certifica
            {0, 1, 2}, {0, 1, 3}, {0, 2, 3}, {1, 2, 3}, {0, 1, 2, 3}}) {
     CHECK(four.check(four.exec(by)).has_value());
     for (const ObjectType type : {ObjectType::prepare, ObjectType::commit}) {
-      CHECK(
-          check_certificate(four.votes(type, by), type, four.chain, four.record, ed25519_verifier())
-              .has_value());
+      CHECK(check_certificate(four.votes(type, by), type, four.chain, four.record, verifier())
+                .has_value());
     }
   }
 }
@@ -122,7 +121,7 @@ TEST_CASE("certificate Q2: another epoch is refused", "[certificate]") {
   CHECK(four.check(certificate).error().code == Errc::wrong_epoch);
   VoteCertificate votes = four.votes(ObjectType::commit, {0, 1, 2});
   votes.epoch = Epoch{4};
-  CHECK(check_certificate(votes, ObjectType::commit, four.chain, four.record, ed25519_verifier())
+  CHECK(check_certificate(votes, ObjectType::commit, four.chain, four.record, verifier())
             .error()
             .code == Errc::wrong_epoch);
   // Signed in epoch 5, relabelled as 6 together with the record: the signatures do not hold.
@@ -133,11 +132,10 @@ TEST_CASE("certificate Q2: another epoch is refused", "[certificate]") {
 TEST_CASE("certificate: votes of one type do not serve as another", "[certificate]") {
   const Committee four;
   const VoteCertificate prepared = four.votes(ObjectType::prepare, {0, 1, 2});
-  check_bad(
-      check_certificate(prepared, ObjectType::commit, four.chain, four.record, ed25519_verifier()));
+  check_bad(check_certificate(prepared, ObjectType::commit, four.chain, four.record, verifier()));
   ExecCertificate certificate = four.exec({0, 1});
   certificate.signatures.push_back(
-      four.sign(2, ObjectType::commit, sha256(encode(certificate.vote))));
+      four.sign(2, ObjectType::commit, digest(encode(certificate.vote))));
   check_bad(four.check(certificate));
 }
 
@@ -177,12 +175,12 @@ TEST_CASE("certificate: a record without validators or of other validators is re
   const ExecCertificate certificate = four.exec({0, 1, 2});
   EpochRecord others = four.record;
   std::rotate(others.validators.begin(), others.validators.begin() + 1, others.validators.end());
-  check_bad(check_certificate(certificate, four.chain, others, ed25519_verifier()));
+  check_bad(check_certificate(certificate, four.chain, others, verifier()));
   others.validators.clear();
-  check_bad(check_certificate(certificate, four.chain, others, ed25519_verifier()));
+  check_bad(check_certificate(certificate, four.chain, others, verifier()));
   ExecCertificate unsigned_one = certificate;
   unsigned_one.signatures.clear();
-  check_bad(check_certificate(unsigned_one, four.chain, others, ed25519_verifier()));
+  check_bad(check_certificate(unsigned_one, four.chain, others, verifier()));
 }
 
 TEST_CASE("certificate: the simulator's signatures pass only its own verifier", "[certificate]") {
@@ -193,14 +191,14 @@ TEST_CASE("certificate: the simulator's signatures pass only its own verifier", 
     record.validators.push_back(signers.back()->public_key());
   }
   ExecCertificate certificate;
-  const Hash body = sha256(encode(certificate.vote));
+  const Hash body = digest(encode(certificate.vote));
   for (ValidatorIndex i = 0; i < 3; ++i) {
     certificate.signatures.push_back(
         {.validator = i,
          .signature = signers[i]->sign_object(ObjectType::exec, ChainId{}, Epoch{}, body)});
   }
   CHECK(check_certificate(certificate, ChainId{}, record, toy_verifier()).has_value());
-  check_bad(check_certificate(certificate, ChainId{}, record, ed25519_verifier()));
+  check_bad(check_certificate(certificate, ChainId{}, record, verifier()));
 }
 
 TEST_CASE("certificate: canonical round trip; unsorted, repeated or excess bytes do not decode",

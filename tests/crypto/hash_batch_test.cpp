@@ -14,7 +14,7 @@ namespace {
 bool batch_equals_sha256(std::size_t count, std::size_t length, std::size_t spread = 1) {
   Bytes bytes;
   while (bytes.size() < count + length + spread)
-    append(bytes, sha256(as_bytes(std::to_string(bytes.size()))).view());
+    append(bytes, digest(as_bytes(std::to_string(bytes.size()))).view());
   std::vector<Hash> expected;
   std::vector<Hash> direct(count);
   std::vector<Hash> copied(count);
@@ -22,11 +22,11 @@ bool batch_equals_sha256(std::size_t count, std::size_t length, std::size_t spre
   HashBatch batch;
   for (std::size_t i = 0; i < count; ++i) {
     const BytesView message = BytesView(bytes).subspan(i, length + i * 7919 % spread);
-    expected.push_back(sha256(message));
+    expected.push_back(digest(message));
     jobs.push_back({message, &direct[i]});
     batch.add({message.first(length / 2), message.subspan(length / 2)}, copied[i]);
   }
-  sha256_many(jobs);
+  digest_many(jobs);
   batch.finish();
   return direct == expected && copied == expected;
 }
@@ -54,8 +54,8 @@ TEST_CASE("many short messages overtake a long one") {
   for (std::size_t i = 0; i < hashes.size(); ++i) {
     jobs.push_back({BytesView(bytes).first(i % 700 == 0 ? bytes.size() : i % 130), &hashes[i]});
   }
-  sha256_many(jobs);
-  for (const HashJob& job : jobs) REQUIRE(*job.out == sha256(job.message));
+  digest_many(jobs);
+  for (const HashJob& job : jobs) REQUIRE(*job.out == digest(job.message));
 }
 
 TEST_CASE("two threads hash many messages at the same time") {

@@ -24,44 +24,44 @@ const std::vector<std::string_view> kDomains = {
 }  // namespace
 
 TEST_CASE("SHA-256 gives the values of FIPS 180-4", "[hash]") {
-  CHECK(sha256(as_bytes("")).hex() ==
+  CHECK(digest(as_bytes("")).hex() ==
         "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
-  CHECK(sha256(as_bytes("abc")).hex() ==
+  CHECK(digest(as_bytes("abc")).hex() ==
         "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
-  CHECK(sha256(as_bytes("abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq")).hex() ==
+  CHECK(digest(as_bytes("abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq")).hex() ==
         "248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1");
-  CHECK(sha256(as_bytes(std::string(1'000'000, 'a'))).hex() ==
+  CHECK(digest(as_bytes(std::string(1'000'000, 'a'))).hex() ==
         "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0");
 }
 
 TEST_CASE("SHA-256 of parts is SHA-256 of their concatenation, at every division", "[hash]") {
   const std::string text = "a text that is longer than the sixty-four bytes of one SHA-256 block";
   const BytesView whole = as_bytes(text);
-  const Hash expected = sha256(whole);
-  Sha256 incremental;
+  const Hash expected = digest(whole);
+  Digest incremental;
   for (std::size_t cut = 0; cut <= whole.size(); ++cut) {
-    CHECK(sha256({whole.first(cut), whole.subspan(cut)}) == expected);
+    CHECK(digest({whole.first(cut), whole.subspan(cut)}) == expected);
     // The same object serves again after finish().
     CHECK(incremental.update(whole.first(cut)).update(whole.subspan(cut)).finish() == expected);
   }
-  CHECK(incremental.finish() == sha256(BytesView{}));
+  CHECK(incremental.finish() == digest(BytesView{}));
 }
 
 TEST_CASE("whole-message hashes may run beside an unfinished incremental one", "[hash]") {
-  Sha256 outer;
+  Digest outer;
   outer.update(as_bytes("a"));
-  CHECK(sha256(as_bytes("something else")) == sha256(as_bytes("something else")));
-  CHECK(outer.update(as_bytes("bc")).finish() == sha256(as_bytes("abc")));
+  CHECK(digest(as_bytes("something else")) == digest(as_bytes("something else")));
+  CHECK(outer.update(as_bytes("bc")).finish() == digest(as_bytes("abc")));
 }
 
 TEST_CASE("threads hash independently", "[hash]") {
-  const Hash expected = sha256(as_bytes("abc"));
+  const Hash expected = digest(as_bytes("abc"));
   std::vector<int> wrong(4, 0);
   std::vector<std::thread> threads;
   for (int& count : wrong) {
     threads.emplace_back([&count, &expected] {
       for (int i = 0; i < 2000; ++i) {
-        if (sha256({as_bytes("a"), as_bytes("bc")}) != expected) ++count;
+        if (digest({as_bytes("a"), as_bytes("bc")}) != expected) ++count;
       }
     });
   }
@@ -72,7 +72,7 @@ TEST_CASE("threads hash independently", "[hash]") {
 TEST_CASE("a domain hash is SHA-256 of the constant followed by the parts", "[hash]") {
   CHECK(hash_in_domain(domain::kTransaction, {as_bytes("ab"), as_bytes("c")}).hex() ==
         "d85e3cdebd8444f558272978382bc4c78823a2a6369ad8924b66533742d2b855");
-  CHECK(hash_in_domain(domain::kTransaction, {as_bytes("abc")}) == sha256(as_bytes("txabc")));
+  CHECK(hash_in_domain(domain::kTransaction, {as_bytes("abc")}) == digest(as_bytes("txabc")));
 }
 
 TEST_CASE("the list of domain constants in this test is complete", "[hash]") {
@@ -103,12 +103,11 @@ TEST_CASE("no domain constant is the beginning of another", "[hash]") {
 }
 
 TEST_CASE("HMAC-SHA256 gives the values of RFC 4231", "[hash]") {
-  CHECK(hmac_sha256(Bytes(20, 0x0b), {as_bytes("Hi There")}).hex() ==
+  CHECK(hmac(Bytes(20, 0x0b), {as_bytes("Hi There")}).hex() ==
         "b0344c61d8db38535ca8afceaf0bf12b881dc200c9833da726e9376c2e32cff7");
-  CHECK(hmac_sha256(as_bytes("Jefe"), {as_bytes("what do ya want "), as_bytes("for nothing?")})
-            .hex() == "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
-  CHECK(hmac_sha256(Bytes(131, 0xaa),
-                    {as_bytes("Test Using Larger Than Block-Size Key - Hash Key First")})
+  CHECK(hmac(as_bytes("Jefe"), {as_bytes("what do ya want "), as_bytes("for nothing?")}).hex() ==
+        "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
+  CHECK(hmac(Bytes(131, 0xaa), {as_bytes("Test Using Larger Than Block-Size Key - Hash Key First")})
             .hex() == "60e431591ee0b67f0d8a26aacbf5b77f8e0bc6213728c5140546040f0ee37f54");
 }
 

@@ -133,7 +133,7 @@ ChainId golden_chain() {
 }
 
 Hash golden_body(ObjectType type) {
-  return sha256(as_bytes("body of " + std::string(enum_name(type))));
+  return digest(as_bytes("body of " + std::string(enum_name(type))));
 }
 
 const std::vector<TypeVector> kGolden = {
@@ -190,17 +190,17 @@ const std::vector<TypeVector> kGolden = {
 
 TEST_CASE("Ed25519 gives the keys and signatures of RFC 8032 7.1", "[signing]") {
   for (const Rfc8032Vector& vector : kRfc8032) {
-    const auto signer = make_ed25519_signer(seed_of(vector.seed));
+    const auto signer = make_signer(seed_of(vector.seed));
     const Bytes message = hex(vector.message);
     CHECK(signer->public_key() == ed25519_key(vector.key));
     CHECK(signer->sign(message).hex() == vector.signature);
-    CHECK(ed25519_verifier().verify(signer->public_key(), message,
-                                    from_hex_digits<Signature>(vector.signature)));
+    CHECK(verifier().verify(signer->public_key(), message,
+                            from_hex_digits<Signature>(vector.signature)));
   }
 }
 
 TEST_CASE("a changed message, signature or key does not verify, at every bit", "[signing]") {
-  const auto signer = make_ed25519_signer(seed_of(kGoldenSeed));
+  const auto signer = make_signer(seed_of(kGoldenSeed));
   Bytes message = to_bytes("strict");
   PublicKey key = signer->public_key();
   Signature signature = signer->sign(message);
@@ -208,23 +208,23 @@ TEST_CASE("a changed message, signature or key does not verify, at every bit", "
     for (std::size_t bit = 0; bit < bytes.size() * 8; ++bit) {
       const auto mask = static_cast<std::uint8_t>(1U << (bit % 8));
       bytes[bit / 8] ^= mask;
-      CHECK_FALSE(ed25519_verifier().verify(key, message, signature));
+      CHECK_FALSE(verifier().verify(key, message, signature));
       bytes[bit / 8] ^= mask;
     }
   };
-  REQUIRE(ed25519_verifier().verify(key, message, signature));
+  REQUIRE(verifier().verify(key, message, signature));
   flips_refused(message);
   flips_refused(key.bytes);
   flips_refused(signature.bytes);
-  CHECK(ed25519_verifier().verify(key, message, signature));
+  CHECK(verifier().verify(key, message, signature));
 }
 
 TEST_CASE("verification is strict: small order, non-canonical A, R and S are refused",
           "[signing][golden]") {
   for (const RefusedVector& vector : kRefused) {
     INFO(vector.claim << " " << vector.key);
-    CHECK_FALSE(ed25519_verifier().verify(ed25519_key(vector.key), as_bytes(vector.message),
-                                          from_hex_digits<Signature>(vector.signature)));
+    CHECK_FALSE(verifier().verify(ed25519_key(vector.key), as_bytes(vector.message),
+                                  from_hex_digits<Signature>(vector.signature)));
   }
 }
 
@@ -232,7 +232,7 @@ TEST_CASE("verification is without cofactor: a key of mixed order passes where t
           "[signing][golden]") {
   // H(R, A, M) is a multiple of 8 here. Accepting it is harmless (only the key's owner can make
   // it), but every node must say the same.
-  CHECK(ed25519_verifier().verify(
+  CHECK(verifier().verify(
       ed25519_key("b502ff3d92e31d8190b4aa4ea0414005167fad089c4de9dac8a2fc850fed4f58"),
       as_bytes("mixed 16"),
       from_hex_digits<Signature>(
@@ -241,12 +241,12 @@ TEST_CASE("verification is without cofactor: a key of mixed order passes where t
 }
 
 TEST_CASE("keys of other algorithms are refused", "[signing]") {
-  const auto signer = make_ed25519_signer(new_seed());
+  const auto signer = make_signer(new_seed());
   const Signature signature = signer->sign(as_bytes("m"));
   for (int algorithm = 0; algorithm < 256; ++algorithm) {
     PublicKey key = signer->public_key();
     key.bytes[0] = static_cast<std::uint8_t>(algorithm);
-    CHECK(ed25519_verifier().verify(key, as_bytes("m"), signature) == (algorithm == 1));
+    CHECK(verifier().verify(key, as_bytes("m"), signature) == (algorithm == 1));
     CHECK_FALSE(toy_verifier().verify(key, as_bytes("m"), signature));
   }
 }
@@ -263,7 +263,7 @@ TEST_CASE("the signed bytes are prefix, type, chain, epoch, body hash", "[signin
 }
 
 TEST_CASE("every object type keeps its golden signature", "[signing][golden]") {
-  const auto signer = make_ed25519_signer(seed_of(kGoldenSeed));
+  const auto signer = make_signer(seed_of(kGoldenSeed));
   REQUIRE(signer->public_key() ==
           ed25519_key("03a107bff3ce10be1d70dd18e74bc09967e4d6309ba50d5f1ddc8664125531b8"));
   // One vector a type: whoever adds a type adds its vector.
@@ -275,20 +275,19 @@ TEST_CASE("every object type keeps its golden signature", "[signing][golden]") {
     const Hash body = golden_body(vector.type);
     CHECK(signer->sign_object(vector.type, golden_chain(), kGoldenEpoch, body).hex() ==
           vector.signature);
-    CHECK(ed25519_verifier().verify_object(signer->public_key(), vector.type, golden_chain(),
-                                           kGoldenEpoch, body,
-                                           from_hex_digits<Signature>(vector.signature)));
+    CHECK(verifier().verify_object(signer->public_key(), vector.type, golden_chain(), kGoldenEpoch,
+                                   body, from_hex_digits<Signature>(vector.signature)));
   }
 }
 
 TEST_CASE("a signature holds for one type, chain, epoch and body only", "[signing]") {
-  const auto signer = make_ed25519_signer(new_seed());
+  const auto signer = make_signer(new_seed());
   const PublicKey key = signer->public_key();
   const ChainId chain = golden_chain();
   const Hash body = golden_body(ObjectType::prepare);
   const Signature signature = signer->sign_object(ObjectType::prepare, chain, Epoch{1}, body);
   const auto valid = [&](ObjectType type, const ChainId& c, Epoch epoch, const Hash& b) {
-    return ed25519_verifier().verify_object(key, type, c, epoch, b, signature);
+    return verifier().verify_object(key, type, c, epoch, b, signature);
   };
   ChainId other_chain = chain;
   other_chain.bytes[0] ^= 1;
@@ -311,7 +310,7 @@ TEST_CASE("the toy signer signs, its verifier checks both halves, keys keep the 
   CHECK(toy_verifier().verify(first->public_key(), as_bytes("m"), signature));
   CHECK_FALSE(toy_verifier().verify(second->public_key(), as_bytes("m"), signature));
   CHECK_FALSE(toy_verifier().verify(first->public_key(), as_bytes("n"), signature));
-  CHECK_FALSE(ed25519_verifier().verify(first->public_key(), as_bytes("m"), signature));
+  CHECK_FALSE(verifier().verify(first->public_key(), as_bytes("m"), signature));
   for (const std::size_t at : {std::size_t{0}, std::size_t{31}, std::size_t{32}, std::size_t{63}}) {
     Signature changed = signature;
     changed.bytes[at] ^= 1;

@@ -134,9 +134,9 @@ void CorrectNodes::check_after(std::size_t i) {
     const PublicKey& key = epoch_.validators[liar_];
     const crypto::Verifier& verifier = crypto::toy_verifier();
     ASSERT(verifier.verify_object(key, evidence.type, toy_chain(), evidence.epoch,
-                                  crypto::sha256(evidence.first_body), evidence.first_signature));
+                                  crypto::digest(evidence.first_body), evidence.first_signature));
     ASSERT(verifier.verify_object(key, evidence.type, toy_chain(), evidence.epoch,
-                                  crypto::sha256(evidence.second_body), evidence.second_signature));
+                                  crypto::digest(evidence.second_body), evidence.second_signature));
   }
 }
 

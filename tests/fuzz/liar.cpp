@@ -78,7 +78,7 @@ Hash Liar::pick_digest(InputBytes& in, Height height) {
     if (body) batches_[body->vote.digest] = {body->vote, body->batch, body->inline_bodies};
   }
   const std::size_t choice = in.pick(16);
-  if (choice == 15) return crypto::sha256(Bytes{in.byte()});
+  if (choice == 15) return crypto::digest(Bytes{in.byte()});
   if (choice == 14) return consensus::null_digest(toy_chain(), Epoch{0}, height);
   std::vector<Hash> known;
   for (const auto& [digest, batch] : batches_) {
@@ -152,7 +152,7 @@ crypto::VoteCertificate Liar::pick_certificate(InputBytes& in, MessageKind kind,
   crypto::VoteCertificate out;
   out.vote = vote;
   out.signatures =
-      pick_signatures(in, nodes_.witness().votes(kind, vote), kind, crypto::sha256(encode(vote)));
+      pick_signatures(in, nodes_.witness().votes(kind, vote), kind, crypto::digest(encode(vote)));
   return out;
 }
 
@@ -167,7 +167,7 @@ crypto::ExecCertificate Liar::pick_exec_certificate(InputBytes& in, Height heigh
   }
   if (in.pick(8) == 7) out.vote.header_hash.bytes[0] ^= 1;
   out.signatures = pick_signatures(in, nodes_.witness().execs(out.vote), MessageKind::exec,
-                                   crypto::sha256(encode(out.vote)));
+                                   crypto::digest(encode(out.vote)));
   return out;
 }
 
@@ -240,7 +240,7 @@ Bytes Liar::new_view(InputBytes& in) const {
       const auto envelope = decode<Envelope>(*bytes);
       auto body = decode<pbft::ViewChange>(envelope->body);
       if (!body || body->new_view != out.view || (skip > 0 && skip-- > 0)) continue;
-      found[envelope->sender] = {crypto::sha256(envelope->body), *std::move(body)};
+      found[envelope->sender] = {crypto::digest(envelope->body), *std::move(body)};
     }
   };
   look(nodes_.witness().envelopes(MessageKind::view_change), 0);
@@ -259,8 +259,8 @@ Bytes Liar::new_view(InputBytes& in) const {
   pbft::NewViewProposals proposals = proposals_of(out.view, bodies);
   const std::size_t flavour = in.pick(8);
   if (flavour == 5 && !proposals.digests.empty()) proposals.digests.pop_back();
-  if (flavour == 6) proposals.digests.push_back(crypto::sha256(Bytes{1}));
-  out.proposals_hash = crypto::sha256(encode(proposals));
+  if (flavour == 6) proposals.digests.push_back(crypto::digest(Bytes{1}));
+  out.proposals_hash = crypto::digest(encode(proposals));
   if (flavour == 7 && !out.view_changes.empty()) out.view_changes[0].message_hash.bytes[0] ^= 1;
   return encode(out);
 }
@@ -290,7 +290,7 @@ Bytes Liar::fetch(InputBytes& in) {
   if (choice == 3) {
     const auto envelope = decode<Envelope>(*pick_envelope(in, MessageKind::view_change));
     consensus::FetchViewChange what;
-    if (envelope) what = {envelope->sender, crypto::sha256(envelope->body)};
+    if (envelope) what = {envelope->sender, crypto::digest(envelope->body)};
     if (in.pick(8) == 7) what.sender = in.byte();
     out.what = what;
   }
@@ -348,7 +348,7 @@ consensus::ReplyNewView Liar::reply_new_view(InputBytes& in) const {
   for (const pbft::ViewChangeReference& wanted : body->view_changes) {
     for (const SharedBytes& one : all) {
       const auto decoded = decode<Envelope>(*one);
-      if (crypto::sha256(decoded->body) != wanted.message_hash) continue;
+      if (crypto::digest(decoded->body) != wanted.message_hash) continue;
       out.view_changes.push_back(*one);
       break;
     }
@@ -429,7 +429,7 @@ Bytes Liar::altered(InputBytes& in, MessageKind kind) const {
 
 Signature Liar::sign(MessageKind kind, BytesView signed_part) const {
   return toy_signer(self_).sign_object(object_type(kind), toy_chain(), Epoch{0},
-                                       crypto::sha256(signed_part));
+                                       crypto::digest(signed_part));
 }
 
 void Liar::send(InputBytes& in, MessageKind kind, Bytes body) {

@@ -76,8 +76,8 @@ void Witness::on_sent(ReplicaId from, const SharedBytes& bytes) {
       ASSERT(body.has_value());
       const auto [at, is_new] =
           once_a_view_.emplace(std::tuple(envelope->sender, MessageKind::new_view, body->view),
-                               crypto::sha256(envelope->body));
-      ASSERT(is_new || at->second == crypto::sha256(envelope->body));
+                               crypto::digest(envelope->body));
+      ASSERT(is_new || at->second == crypto::digest(envelope->body));
       return keep(MessageKind::new_view, bytes);
     }
     case MessageKind::suspect:
@@ -116,7 +116,7 @@ void Witness::on_exec(const Envelope& envelope) {
 void Witness::on_view_change(const Envelope& envelope, const SharedBytes& bytes) {
   const auto body = decode<pbft::ViewChange>(envelope.body);
   ASSERT(body.has_value());
-  const Hash hash = crypto::sha256(envelope.body);
+  const Hash hash = crypto::digest(envelope.body);
   const auto [at, is_new] = once_a_view_.emplace(
       std::tuple(envelope.sender, MessageKind::view_change, body->new_view), hash);
   ASSERT(is_new || at->second == hash);

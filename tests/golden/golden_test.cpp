@@ -144,9 +144,8 @@ TEST_CASE("golden v1: blocks decode, and their certificates are of them", "[gold
     const auto certificate = decode<crypto::ExecCertificate>(golden.certificate);
     REQUIRE(certificate.has_value());
     CHECK(certificate->vote.header_hash == parent);
-    CHECK(
-        crypto::check_certificate(*certificate, chain, genesis().epoch, crypto::ed25519_verifier())
-            .has_value());
+    CHECK(crypto::check_certificate(*certificate, chain, genesis().epoch, crypto::verifier())
+              .has_value());
   }
   CHECK(certificates > 10);
   CHECK_FALSE(blocks.back().certificate.empty());
@@ -156,7 +155,7 @@ TEST_CASE("golden v1: executed again, every header is the same", "[golden]") {
   const auto chain = ledger::Chain::open(ledger::make_memory_store(), genesis(),
                                          contracts::genesis_writes(genesis()))
                          .value();
-  node::Executor executor(*chain, crypto::ed25519_verifier());
+  node::Executor executor(*chain, crypto::verifier());
   std::map<std::uint16_t, std::size_t> kinds;
   for (const auto& golden : read_blocks()) {
     const auto block = decode<ledger::StoredBlock>(golden.block).value();
@@ -221,8 +220,8 @@ TEST_CASE("golden v1: the keystore opens, and its keys are the genesis's", "[gol
 TEST_CASE("golden v1: evidence of contract operations verifies", "[golden]") {
   for (const char* name : {"evidence-reads.json", "evidence-claims.json", "evidence-claim.json",
                            "evidence-payouts.json", "evidence-operation.json"}) {
-    const auto verification = ledger::verify_evidence(
-        read_text(kFolder + name), genesis(), crypto::ed25519_verifier(), contracts::fact_reader());
+    const auto verification = ledger::verify_evidence(read_text(kFolder + name), genesis(),
+                                                      crypto::verifier(), contracts::fact_reader());
     INFO(name << ": " << (verification.ok ? "" : verification.failure()->what));
     CHECK(verification.ok);
   }

@@ -57,7 +57,7 @@ TEST_CASE("archive frame: the encoder never changes, or archives would differ be
   Hash chain;
   for (std::size_t i = 0; i < 64; ++i) {
     const Bytes frame = pack_frame(sample(random, 500 + 1500 * i, 1 + 4 * i));
-    chain = crypto::sha256({chain.view(), frame});
+    chain = crypto::digest({chain.view(), frame});
   }
   CHECK(chain.hex() == "cf979eb4bcaab286a9151cd91ef54915b0d169c3ccefed747f8cc380d3c0976c");
 }

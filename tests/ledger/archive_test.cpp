@@ -102,7 +102,7 @@ TEST_CASE("archive: a file holds the blocks of its span, each found alone", "[ar
   const Bytes bytes = file_bytes(made.path(11));
   const std::size_t index = bytes.size() - 36 - ArchivedFrame::kBytes;  // these blocks: one frame
   const BytesView all = bytes;
-  CHECK(crypto::sha256({as_bytes("archive"), all.first(ArchiveHead::kBytes),
+  CHECK(crypto::digest({as_bytes("archive"), all.first(ArchiveHead::kBytes),
                         all.subspan(index, ArchivedFrame::kBytes + 4)}) ==
         Hash::from(all.last(32)));
 }

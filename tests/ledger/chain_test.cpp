@@ -112,7 +112,7 @@ TEST_CASE("chain: every header commits to its parent, operations, state and hist
     }
     std::vector<StateTree::Change> changes;
     for (const auto& [key, value] : state) {
-      changes.push_back({crypto::sha256(key), crypto::sha256(value)});
+      changes.push_back({crypto::digest(key), crypto::digest(value)});
     }
     StateTree rebuilt;
     rebuilt.update(std::move(changes));

@@ -26,7 +26,7 @@ SignedNetwork network_with_bureau() {
 constexpr std::uint64_t kBureauSeed = 1001;
 
 LogId person_log() {
-  return {LogKind::reads_of_subject, crypto::sha256({as_bytes(crypto::domain::kSubjectLog),
+  return {LogKind::reads_of_subject, crypto::digest({as_bytes(crypto::domain::kSubjectLog),
                                                      InstitutionId{}.view(), kPseudonym.view()})};
 }
 
@@ -46,7 +46,7 @@ struct PersonChain : EvidenceChain {
   }
 
   Verification verify(std::string_view file) const {
-    return verify_evidence(file, network.genesis, crypto::ed25519_verifier(), reader());
+    return verify_evidence(file, network.genesis, crypto::verifier(), reader());
   }
   /// As fake_reader(), with the joined institution as reader of every operation.
   FactReader reader() const {
@@ -66,7 +66,7 @@ struct PersonChain : EvidenceChain {
                                     reader(), kVersion);
     REQUIRE(draft.has_value());
     if (person) {
-      REQUIRE(draft->add_person(*person, *chain, crypto::ed25519_verifier()).has_value());
+      REQUIRE(draft->add_person(*person, *chain, crypto::verifier()).has_value());
     }
     auto text = finish_evidence(*chain, *draft);
     REQUIRE(text.has_value());
@@ -140,7 +140,7 @@ TEST_CASE("evidence 2: a statement on a person holds only from a bureau and for 
   const Genesis& genesis = chain.network.genesis;
   const auto is_accepted = [&](const PersonStatement& statement, const LogId& log) {
     return check_person_statement(statement, log, genesis, chain.chain->chain_id(),
-                                  crypto::ed25519_verifier())
+                                  crypto::verifier())
         .has_value();
   };
   CHECK(is_accepted(chain.statement(), person_log()));
@@ -163,9 +163,8 @@ TEST_CASE("evidence 2: a statement on a person holds only from a bureau and for 
   auto draft = draft_log_evidence(*chain.chain, person_log(), TimeMs{0}, TimeMs{kCreatedMs + 4000},
                                   chain.reader());
   REQUIRE(draft.has_value());
-  CHECK(
-      draft->add_person(chain.statement(), *chain.chain, crypto::ed25519_verifier()).error().code ==
-      Errc::bad_argument);
+  CHECK(draft->add_person(chain.statement(), *chain.chain, crypto::verifier()).error().code ==
+        Errc::bad_argument);
 }
 
 TEST_CASE("evidence 2: names that are not in the genesis are proved by the state", "[evidence]") {
@@ -200,7 +199,7 @@ TEST_CASE("evidence 2: a file that does not verify is called what it is", "[evid
   CHECK(verdict(newer) == Verdict::newer_version);
   Genesis other = chain.network.genesis;
   other.name = "another chain";
-  CHECK(verify_evidence(file, other, crypto::ed25519_verifier(), chain.reader()).verdict ==
+  CHECK(verify_evidence(file, other, crypto::verifier(), chain.reader()).verdict ==
         Verdict::other_genesis);
   std::string foreign = file;
   const std::size_t id = foreign.find("\"chain_id\": \"") + 13;

@@ -15,7 +15,7 @@ crypto::Secret seed_of(std::uint64_t seed) {
 
 std::unique_ptr<crypto::Signer> ed25519_signer(std::uint64_t seed) {
   crypto::initialize();
-  return crypto::make_ed25519_signer(seed_of(seed));
+  return crypto::make_signer(seed_of(seed));
 }
 
 SignedNetwork make_signed_network(crypto::ConsensusKind kind) {
@@ -49,7 +49,7 @@ crypto::ExecCertificate certify(const SignedNetwork& network, const Header& head
   crypto::ExecCertificate certificate;
   certificate.epoch = header.epoch;
   certificate.vote = {.height = header.height, .header_hash = header_hash(header)};
-  const Hash body = crypto::sha256(encode(certificate.vote));
+  const Hash body = crypto::digest(encode(certificate.vote));
   for (std::size_t i = 0; i < signers; ++i) {
     certificate.signatures.push_back(
         {.validator = static_cast<ValidatorIndex>(i),
@@ -111,7 +111,7 @@ FactReader fake_reader() {
                        .line = line});
     }
     facts.push_back({.name = "digest",
-                     .value = crypto::sha256(operation.content).hex(),
+                     .value = crypto::digest(operation.content).hex(),
                      .label = Label::agreed,
                      .by = "甲医院, insurer {quoted} \"B\""});
     return facts;

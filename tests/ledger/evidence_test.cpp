@@ -16,7 +16,7 @@ using namespace baolian::ledger::test;
 namespace {
 
 Verification verify(const EvidenceChain& chain, std::string_view file) {
-  return verify_evidence(file, chain.network.genesis, crypto::ed25519_verifier(), fake_reader());
+  return verify_evidence(file, chain.network.genesis, crypto::verifier(), fake_reader());
 }
 
 std::string failed_step(const EvidenceChain& chain, std::string_view file) {
@@ -467,17 +467,15 @@ TEST_CASE("evidence: another genesis fails, by name or by keys", "[evidence]") {
   const std::string step = "the file is of the chain of this genesis";
   Genesis renamed = chain.network.genesis;
   renamed.name = "test network 2";
-  const Verification other =
-      verify_evidence(file, renamed, crypto::ed25519_verifier(), fake_reader());
+  const Verification other = verify_evidence(file, renamed, crypto::verifier(), fake_reader());
   REQUIRE_FALSE(other.ok);
   CHECK(other.failure()->what == step);
   const Verification simulated =
-      verify_evidence(file, make_genesis(), crypto::ed25519_verifier(), fake_reader());
+      verify_evidence(file, make_genesis(), crypto::verifier(), fake_reader());
   REQUIRE_FALSE(simulated.ok);
   CHECK(simulated.failure()->what == step);
   CHECK(simulated.failure()->detail.find("simulator") != std::string::npos);
-  const Verification nothing =
-      verify_evidence(file, Genesis{}, crypto::ed25519_verifier(), fake_reader());
+  const Verification nothing = verify_evidence(file, Genesis{}, crypto::verifier(), fake_reader());
   REQUIRE_FALSE(nothing.ok);
   CHECK(nothing.failure()->what == step);
   // The forger's own chain under the real chain's id: the validators are not those of the genesis.
@@ -542,8 +540,8 @@ TEST_CASE("evidence: false words above true proofs fail", "[evidence]") {
 
 TEST_CASE("evidence: a reader of other facts does not verify the file", "[evidence]") {
   const SevenEntries chain;
-  const Verification verification = verify_evidence(chain.window(0, 60), chain.network.genesis,
-                                                    crypto::ed25519_verifier(), no_facts());
+  const Verification verification =
+      verify_evidence(chain.window(0, 60), chain.network.genesis, crypto::verifier(), no_facts());
   REQUIRE_FALSE(verification.ok);
   CHECK(verification.failure()->what == kFactsStep);
 }
@@ -660,7 +658,7 @@ TEST_CASE("evidence: under Raft a majority certifies, and the limits say what th
     return std::pair{*text, chain.network.genesis};
   };
   const auto judged = [](const std::pair<std::string, Genesis>& file) {
-    return verify_evidence(file.first, file.second, crypto::ed25519_verifier(), fake_reader());
+    return verify_evidence(file.first, file.second, crypto::verifier(), fake_reader());
   };
   const Verification three = judged(made(crypto::ConsensusKind::raft, 3));
   REQUIRE(three.ok);
@@ -726,8 +724,8 @@ TEST_CASE("evidence: the trail of validators leads to the epoch of the certifica
   const auto judge = [&](Evidence e) {
     e.words = evidence_words(e, network.genesis);
     e.limits = evidence_limits(e, network.genesis);
-    const Verification v = verify_evidence(evidence_text(e), network.genesis,
-                                           crypto::ed25519_verifier(), fake_reader());
+    const Verification v =
+        verify_evidence(evidence_text(e), network.genesis, crypto::verifier(), fake_reader());
     return v.ok ? std::string("ok") : v.failure()->what;
   };
   const std::string step = "the validators follow from the genesis";

@@ -101,9 +101,9 @@ TEST_CASE("formats.md: the examples decode, hash, sign and prove as the text say
 
   const Bytes message = document.bytes("signed-bytes");
   REQUIRE(message.size() == crypto::kSignedBytes);
-  CHECK(Hash::from(BytesView(message).subspan(49, 32)) == crypto::sha256(encode(vote)));
-  CHECK(crypto::ed25519_verifier().verify(epoch.validators[0], message,
-                                          Signature::from(document.bytes("signature"))));
+  CHECK(Hash::from(BytesView(message).subspan(49, 32)) == crypto::digest(encode(vote)));
+  CHECK(crypto::verifier().verify(epoch.validators[0], message,
+                                  Signature::from(document.bytes("signature"))));
 
   const auto leaf = decoded<OperationLeaf>(document, "operation-leaf");
   CHECK(leaf.operation == document.bytes("operation"));

@@ -26,7 +26,7 @@ Id counting(std::uint8_t first) {
 
 std::unique_ptr<crypto::Signer> example_signer() {
   crypto::initialize();
-  return crypto::make_ed25519_signer(crypto::Secret::copy_of(counting<Hash>(0).view()));
+  return crypto::make_signer(crypto::Secret::copy_of(counting<Hash>(0).view()));
 }
 
 crypto::EpochRecord example_epoch() {
@@ -51,7 +51,7 @@ void add_signature(Examples& out) {
       encode(crypto::ExecVote{.height = Height{7}, .header_hash = header_hash(example_header())});
   const ChainId chain = counting<ChainId>(0x20);
   const auto message =
-      crypto::signed_bytes(crypto::ObjectType::exec, chain, Epoch{0}, crypto::sha256(vote));
+      crypto::signed_bytes(crypto::ObjectType::exec, chain, Epoch{0}, crypto::digest(vote));
   out["public-key"] = hex_lines(signer->public_key().view());
   out["exec-vote"] = hex_lines(vote);
   out["signed-bytes"] = hex_lines(message);
@@ -113,8 +113,8 @@ void add_trees(Examples& out) {
   std::vector<StateTree::Change> changes;
   const char* values = "123";
   for (const char key : {'a', 'b', 'c'}) {
-    changes.push_back({.key_hash = crypto::sha256(as_bytes({&key, 1})),
-                       .value_hash = crypto::sha256(as_bytes({values++, 1}))});
+    changes.push_back({.key_hash = crypto::digest(as_bytes({&key, 1})),
+                       .value_hash = crypto::digest(as_bytes({values++, 1}))});
   }
   tree.update(std::move(changes));
   out["state-root-3"] = hex_lines(tree.root().view());

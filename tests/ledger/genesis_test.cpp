@@ -165,7 +165,7 @@ TEST_CASE("genesis: a right one passes, encodes and has the hash of its bytes as
   REQUIRE(checked.has_value());
   const Bytes canonical = encode(genesis);
   CHECK(decode<Genesis>(canonical).value() == genesis);
-  CHECK(chain_id_of(genesis).hex() == crypto::sha256(canonical).hex());
+  CHECK(chain_id_of(genesis).hex() == crypto::digest(canonical).hex());
   Genesis other = genesis;
   other.name += "x";
   CHECK(chain_id_of(other) != chain_id_of(genesis));

@@ -91,8 +91,8 @@ TEST_CASE("golden: the evidence files verify with their genesis", "[golden][evid
     REQUIRE(genesis.has_value());
     CHECK(genesis->epoch.consensus_kind == folder.kind);
     for (const char* name : {"log_window.json", "operation.json", "state.json"}) {
-      const Verification verification = verify_evidence(
-          read_source_file(folder.path + name), *genesis, crypto::ed25519_verifier(), no_facts());
+      const Verification verification = verify_evidence(read_source_file(folder.path + name),
+                                                        *genesis, crypto::verifier(), no_facts());
       INFO(folder.path << name << ": " << (verification.ok ? "" : verification.failure()->what));
       CHECK(verification.ok);
     }

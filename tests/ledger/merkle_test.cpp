@@ -41,14 +41,14 @@ std::vector<Hash> numbered_leaves(std::uint64_t count) {
 
 /// MTH of RFC 9162 2.1.1, word for word.
 Hash naive_root(std::span<const Hash> leaves) {
-  if (leaves.empty()) return crypto::sha256(BytesView{});
+  if (leaves.empty()) return crypto::digest(BytesView{});
   if (leaves.size() == 1) return leaves.front();
   std::size_t k = 1;
   while (k * 2 < leaves.size()) k *= 2;
   const Bytes prefix = {0x01};
   const Hash left = naive_root(leaves.first(k));
   const Hash right = naive_root(leaves.subspan(k));
-  return crypto::sha256({prefix, left.view(), right.view()});
+  return crypto::digest({prefix, left.view(), right.view()});
 }
 
 /// PATH of RFC 9162 2.1.3.1, word for word.

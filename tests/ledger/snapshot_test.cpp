@@ -69,7 +69,7 @@ struct Network : test::EvidenceChain {
   SnapshotHead head() const { return chain->snapshot_head(chain->cut()).value(); }
   const Genesis& genesis() const { return network.genesis; }
   bool accepts(const SnapshotHead& head) const {
-    return check_snapshot_head(head, genesis(), crypto::ed25519_verifier()).has_value();
+    return check_snapshot_head(head, genesis(), crypto::verifier()).has_value();
   }
 };
 
@@ -337,8 +337,8 @@ TEST_CASE("an emergency plan replaces the epoch that earlier headers announce", 
   const BatchReader batches = [](const Header&, BytesView) { return BatchFacts{}; };
   const OpenedForAudit opened = open_rocksdb_for_audit(directory.path()).value();
   AuditReport report;
-  const auto result = audit_chain(
-      *opened.store, {net.genesis(), writes, batches, crypto::ed25519_verifier()}, report);
+  const auto result =
+      audit_chain(*opened.store, {net.genesis(), writes, batches, crypto::verifier()}, report);
   CHECK(result.certified == Height{kChangeHeight + 5});
   for (const Finding& finding : report.findings()) {
     CHECK(finding.what.find("announce") == std::string::npos);

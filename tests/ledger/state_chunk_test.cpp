@@ -14,8 +14,8 @@ struct World {
     std::vector<StateTree::Change> changes;
     for (std::uint64_t i = 0; i < count; ++i) {
       StateRow row{to_bytes("policy/" + std::to_string(i)), to_bytes(std::to_string(i * 7))};
-      const Hash key_hash = crypto::sha256(row.key);
-      changes.push_back({key_hash, crypto::sha256(row.value)});
+      const Hash key_hash = crypto::digest(row.key);
+      changes.push_back({key_hash, crypto::digest(row.value)});
       rows[chunk_number(key_hash)][row.key] = row.value;
     }
     tree.update(std::move(changes));

@@ -28,28 +28,28 @@ Hash naive_root(const std::vector<Leaf>& leaves, std::size_t depth) {
   if (leaves.empty()) return Hash{};
   if (leaves.size() == 1) {
     const Bytes prefix = {0x00};
-    return crypto::sha256({prefix, leaves[0].key_hash.view(), leaves[0].value_hash.view()});
+    return crypto::digest({prefix, leaves[0].key_hash.view(), leaves[0].value_hash.view()});
   }
   std::vector<Leaf> left;
   std::vector<Leaf> right;
   for (const Leaf& leaf : leaves) (bit_of(leaf.key_hash, depth) ? right : left).push_back(leaf);
   const Bytes prefix = {0x01};
-  return crypto::sha256(
+  return crypto::digest(
       {prefix, naive_root(left, depth + 1).view(), naive_root(right, depth + 1).view()});
 }
 
 Hash naive_root(const KeyValues& state) {
   std::vector<Leaf> leaves;
   for (const auto& [key, value] : state) {
-    leaves.push_back({crypto::sha256(key), crypto::sha256(value)});
+    leaves.push_back({crypto::digest(key), crypto::digest(value)});
   }
   return naive_root(leaves, 0);
 }
 
 StateTree::Change set(const Bytes& key, const Bytes& value) {
-  return {crypto::sha256(key), crypto::sha256(value)};
+  return {crypto::digest(key), crypto::digest(value)};
 }
-StateTree::Change erase(const Bytes& key) { return {crypto::sha256(key), std::nullopt}; }
+StateTree::Change erase(const Bytes& key) { return {crypto::digest(key), std::nullopt}; }
 
 Bytes key_of(std::uint64_t number) { return to_bytes("key/" + std::to_string(number)); }
 
@@ -345,7 +345,7 @@ TEST_CASE("state tree: a changed proof does not verify", "[state_tree]") {
       REQUIRE(fails(other));
     } else {
       other.other_leaf =
-          StateProof::OtherLeaf{crypto::sha256(key_of(1)), crypto::sha256(key_of(1))};
+          StateProof::OtherLeaf{crypto::digest(key_of(1)), crypto::digest(key_of(1))};
       REQUIRE(fails(other));
     }
   }
@@ -359,7 +359,7 @@ TEST_CASE("state tree: a leaf from elsewhere does not prove absence", "[state_tr
   const Bytes present = key_of(5);
   for (std::uint64_t i = 0; i < 64; ++i) {
     StateProof forged = tree.prove(key_of(i));
-    forged.other_leaf = StateProof::OtherLeaf{crypto::sha256(key_of(i)), crypto::sha256(key_of(i))};
+    forged.other_leaf = StateProof::OtherLeaf{crypto::digest(key_of(i)), crypto::digest(key_of(i))};
     REQUIRE(check_state_proof(tree.root(), present, std::nullopt, forged).error().code ==
             Errc::bad_proof);
   }
@@ -369,10 +369,10 @@ TEST_CASE("state tree: a proof of a tree that is not compact or has a misplaced 
           "[state_tree]") {
   // Roots that no StateTree gives, so that only the rule under test can refuse the proof.
   const Bytes key = key_of(1);
-  const Hash key_hash = crypto::sha256(key);
-  const Hash value_hash = crypto::sha256(key_of(2));
+  const Hash key_hash = crypto::digest(key);
+  const Hash value_hash = crypto::digest(key_of(2));
   const auto hash_of_leaf = [](const Hash& kh, const Hash& vh) {
-    return crypto::sha256({Bytes{0x00}, kh.view(), vh.view()});
+    return crypto::digest({Bytes{0x00}, kh.view(), vh.view()});
   };
   const auto root_over = [&](const Hash& on_path, const Hash& sibling) {
     return bit_of(key_hash, 0) ? merkle_node_hash(sibling, on_path)
@@ -385,7 +385,7 @@ TEST_CASE("state tree: a proof of a tree that is not compact or has a misplaced 
             .error()
             .code == Errc::bad_proof);
 
-  const Hash sibling = crypto::sha256(to_bytes("sibling"));
+  const Hash sibling = crypto::digest(to_bytes("sibling"));
   Hash elsewhere = key_hash;
   elsewhere.bytes[0] ^= 0x80;
   StateProof misplaced;
@@ -405,7 +405,7 @@ TEST_CASE("state tree: a proof of a tree that is not compact or has a misplaced 
 
 TEST_CASE("state tree: a proof longer than the key is refused", "[state_tree]") {
   StateProof proof;
-  proof.siblings.assign(257, crypto::sha256(to_bytes("x")));
+  proof.siblings.assign(257, crypto::digest(to_bytes("x")));
   CHECK(check_state_proof(Hash{}, to_bytes("k"), std::nullopt, proof).error().code ==
         Errc::bad_proof);
 }
@@ -422,8 +422,8 @@ TEST_CASE("state tree: all keys under a prefix are proved, none can be left out 
     const StateTree tree = tree_of(state);
     std::vector<std::vector<StateLeaf>> parts(1U << kBits);
     for (const auto& [key, value] : state) {
-      const Hash key_hash = crypto::sha256(key);
-      parts[key_hash.bytes[0] >> (8 - kBits)].push_back({key_hash, crypto::sha256(value)});
+      const Hash key_hash = crypto::digest(key);
+      parts[key_hash.bytes[0] >> (8 - kBits)].push_back({key_hash, crypto::digest(value)});
     }
     for (std::size_t number = 0; number < parts.size(); ++number) {
       std::vector<StateLeaf>& leaves = parts[number];

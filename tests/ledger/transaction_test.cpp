@@ -30,30 +30,29 @@ TransactionBody make_body(const crypto::Signer& signer, std::size_t content_byte
 
 TEST_CASE("transaction: signed, encoded and checked it is the same transaction", "[transaction]") {
   crypto::initialize();
-  const auto signer = crypto::make_ed25519_signer(crypto::new_seed());
+  const auto signer = crypto::make_signer(crypto::new_seed());
   const Transaction transaction = sign_transaction(make_body(*signer), *signer);
   const Bytes canonical = encode(transaction);
-  const auto checked = check_transaction(canonical, kChain, crypto::ed25519_verifier());
+  const auto checked = check_transaction(canonical, kChain, crypto::verifier());
   REQUIRE(checked.has_value());
   CHECK(*checked == transaction);
   CHECK(tx_id_of_canonical(canonical) == tx_id(transaction.body));
-  CHECK(tx_id(transaction.body).hex() == crypto::sha256(encode(transaction.body)).hex());
-  CHECK(tx_hash(canonical).hex() == crypto::sha256({as_bytes("tx"), canonical}).hex());
+  CHECK(tx_id(transaction.body).hex() == crypto::digest(encode(transaction.body)).hex());
+  CHECK(tx_hash(canonical).hex() == crypto::digest({as_bytes("tx"), canonical}).hex());
 }
 
 TEST_CASE("transaction: every flipped bit is refused", "[transaction]") {
   crypto::initialize();
-  const auto signer = crypto::make_ed25519_signer(crypto::new_seed());
+  const auto signer = crypto::make_signer(crypto::new_seed());
   const Bytes canonical = encode(sign_transaction(make_body(*signer), *signer));
   for (std::size_t i = 0; i < canonical.size(); ++i) {
     Bytes changed = canonical;
     changed[i] = static_cast<std::uint8_t>(changed[i] ^ (1U << (i % 8)));
-    REQUIRE_FALSE(check_transaction(changed, kChain, crypto::ed25519_verifier()).has_value());
+    REQUIRE_FALSE(check_transaction(changed, kChain, crypto::verifier()).has_value());
   }
   for (std::size_t size = 0; size < canonical.size(); ++size) {
-    REQUIRE_FALSE(
-        check_transaction(BytesView(canonical).first(size), kChain, crypto::ed25519_verifier())
-            .has_value());
+    REQUIRE_FALSE(check_transaction(BytesView(canonical).first(size), kChain, crypto::verifier())
+                      .has_value());
   }
 }
 
@@ -83,7 +82,7 @@ TEST_CASE("transaction: each refusal names its reason", "[transaction]") {
   CHECK(check_transaction(encode(good), test::numbered<ChainId>(2), verifier).error().code ==
         Errc::wrong_chain);
   CHECK(code_of(Bytes(kTransactionBytesMax + 1, 1)) == Errc::limit_exceeded);
-  CHECK(check_transaction(encode(good), kChain, crypto::ed25519_verifier()).error().code ==
+  CHECK(check_transaction(encode(good), kChain, crypto::verifier()).error().code ==
         Errc::bad_signature);  // the production verifier knows no toy keys
 
   TransactionBody too_large = make_body(*signer, 100'000);
@@ -94,7 +93,7 @@ TEST_CASE("transaction: a signature of another object type or epoch is no signat
           "[transaction]") {
   const auto signer = crypto::make_toy_signer(1);
   Transaction transaction = sign_transaction(make_body(*signer), *signer);
-  const Hash body_hash = crypto::sha256(encode(transaction.body));
+  const Hash body_hash = crypto::digest(encode(transaction.body));
   transaction.signature =
       signer->sign_object(crypto::ObjectType::cosign, kChain, Epoch{0}, body_hash);
   CHECK_FALSE(check_transaction(encode(transaction), kChain, crypto::toy_verifier()).has_value());
@@ -116,7 +115,7 @@ TEST_CASE("cosignature: covers kind, content, capacity, institution, nonce and e
                             .content = to_bytes("content"),
                             .cosignatures = {}};
   CHECK(operation_hash(operation).hex() ==
-        crypto::sha256({as_bytes("operation"), Bytes{0x34, 0x12}, as_bytes("content")}).hex());
+        crypto::digest({as_bytes("operation"), Bytes{0x34, 0x12}, as_bytes("content")}).hex());
   const Cosignature good =
       cosign(operation, Capacity::originator, institution, Nonce{9}, TimeMs{1000}, kChain, *signer);
   CHECK(check_cosignature(operation, good, institution, kChain, verifier));

@@ -23,7 +23,7 @@ net::Hello sample(const Keys& keys) {
 }
 
 Errc refused(const net::SignedHello& message, const net::HelloExpectation& expected) {
-  const auto got = net::verify_hello(encode(message), expected, crypto::ed25519_verifier());
+  const auto got = net::verify_hello(encode(message), expected, crypto::verifier());
   return got.has_value() ? Errc::internal : got.error().code;
 }
 
@@ -47,7 +47,7 @@ TEST_CASE("hello: verifies for its chain, key and session only", "[net][hello]")
   const Keys other(2);
   const net::SignedHello message = net::sign_hello(sample(keys), *keys.signer);
   const net::HelloExpectation right{chain_of(1), keys.signer->public_key(), message.hello.session};
-  const auto got = net::verify_hello(encode(message), right, crypto::ed25519_verifier());
+  const auto got = net::verify_hello(encode(message), right, crypto::verifier());
   REQUIRE(got.has_value());
   CHECK(*got == message.hello);
 
@@ -71,11 +71,11 @@ TEST_CASE("hello: every changed bit is refused", "[net][hello]") {
     Bytes changed = bytes;
     changed[bit / 8] = static_cast<std::uint8_t>(changed[bit / 8] ^ (1u << bit % 8));
     INFO("bit " << bit);
-    CHECK_FALSE(net::verify_hello(changed, right, crypto::ed25519_verifier()).has_value());
+    CHECK_FALSE(net::verify_hello(changed, right, crypto::verifier()).has_value());
   }
   for (std::size_t size = 0; size < bytes.size(); ++size) {
     const BytesView cut = BytesView(bytes).first(size);
-    CHECK_FALSE(net::verify_hello(cut, right, crypto::ed25519_verifier()).has_value());
+    CHECK_FALSE(net::verify_hello(cut, right, crypto::verifier()).has_value());
   }
 }
 
@@ -83,7 +83,7 @@ TEST_CASE("hello: a signature of another kind of object does not serve", "[net][
   const Keys keys(1);
   net::SignedHello message = net::sign_hello(sample(keys), *keys.signer);
   message.signature = keys.signer->sign_object(crypto::ObjectType::status, chain_of(1), Epoch{0},
-                                               crypto::sha256(encode(message.hello)));
+                                               crypto::digest(encode(message.hello)));
   CHECK(refused(message, {chain_of(1), keys.signer->public_key(), message.hello.session}) ==
         Errc::bad_signature);
 }

@@ -16,7 +16,7 @@ crypto::Secret seed_of(unsigned number) {
 
 ChainId chain_of(std::uint8_t number) { return ChainId::from(Bytes(32, number)); }
 
-Keys::Keys(unsigned number) : signer(crypto::make_ed25519_signer(seed_of(number))) {
+Keys::Keys(unsigned number) : signer(crypto::make_signer(seed_of(number))) {
   // A TLS key of its own, made from another seed than the consensus key.
   auto made = net::mesh_identity(seed_of(number + 1000));
   REQUIRE(made.has_value());
@@ -81,7 +81,7 @@ MeshNode::MeshNode(const Keys& own, const std::vector<Peer>& peers, Setup setup)
   callbacks.on_problem = [this, record](std::optional<net::PeerIndex> peer, const Error& why) {
     record([&] { seen_.problems.emplace_back(peer, why); });
   };
-  auto made = net::PeerMesh::create(std::move(config), *own.signer, crypto::ed25519_verifier(),
+  auto made = net::PeerMesh::create(std::move(config), *own.signer, crypto::verifier(),
                                     std::move(callbacks));
   if (!made.has_value()) FAIL(made.error().context);
   mesh_ = std::move(*made);

@@ -306,7 +306,7 @@ TEST_CASE("mesh: callbacks may send and disconnect", "[net][mesh]") {
     mesh->send(from, message_class, std::make_shared<const Bytes>(std::move(content)));
     mesh->disconnect(77, net::DisconnectReason::malformed);  // nobody
   };
-  auto echo = net::PeerMesh::create(std::move(config), *k0.signer, crypto::ed25519_verifier(),
+  auto echo = net::PeerMesh::create(std::move(config), *k0.signer, crypto::verifier(),
                                     std::move(callbacks));
   REQUIRE(echo.has_value());
   mesh = echo->get();
@@ -330,7 +330,7 @@ TEST_CASE("mesh: a list of peers that contradicts itself is refused", "[net][mes
     config.peers = std::move(peers);
     net::MeshCallbacks callbacks;
     callbacks.local_run = [] { return net::LocalRun{}; };
-    auto made = net::PeerMesh::create(std::move(config), *own.signer, crypto::ed25519_verifier(),
+    auto made = net::PeerMesh::create(std::move(config), *own.signer, crypto::verifier(),
                                       std::move(callbacks));
     return made.has_value() ? Errc::internal : made.error().code;
   };
@@ -357,8 +357,8 @@ TEST_CASE("mesh: an address that is taken is said, not waited for", "[net][mesh]
   config.listen_port = first.mesh().bound_port();
   net::MeshCallbacks callbacks;
   callbacks.local_run = [] { return net::LocalRun{}; };
-  const auto second = net::PeerMesh::create(std::move(config), *other.signer,
-                                            crypto::ed25519_verifier(), std::move(callbacks));
+  const auto second = net::PeerMesh::create(std::move(config), *other.signer, crypto::verifier(),
+                                            std::move(callbacks));
   REQUIRE_FALSE(second.has_value());
   CHECK(second.error().code == Errc::connect_failed);
 }

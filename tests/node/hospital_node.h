@@ -79,7 +79,7 @@ struct NetworkOfTest {
     return one;
   }
   static crypto::Secret old_key(const std::string& entry) {
-    return crypto::Secret::copy_of(crypto::sha256(as_bytes(entry)).view());
+    return crypto::Secret::copy_of(crypto::digest(as_bytes(entry)).view());
   }
 
  private:
@@ -248,8 +248,7 @@ class HospitalNode {
     std::vector<NumberSecret> out;
     for (const KeyName& key : asked.keys) {
       for (const std::string& number : asked.numbers) {
-        const Hash secret =
-            crypto::hmac_sha256(crypto::sha256(encode(key)).view(), {as_bytes(number)});
+        const Hash secret = crypto::hmac(crypto::digest(encode(key)).view(), {as_bytes(number)});
         out.push_back(NumberSecret::from(secret.view()));
       }
     }
@@ -265,7 +264,7 @@ class HospitalNode {
     block.batch_digest = ledger::test::numbered<Hash>(block.height.value);
     const contracts::BlockContext context{chain_->genesis(),  chain_->epoch_at(block.height),
                                           chain_->chain_id(), block.height,
-                                          block.timestamp,    crypto::ed25519_verifier()};
+                                          block.timestamp,    crypto::verifier()};
     ledger::StateOverlay state(chain_->executing_state());
     contracts::begin_block(context, state);
     fill(context, state, block);

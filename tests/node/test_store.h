@@ -15,7 +15,7 @@ inline std::unique_ptr<LocalStore> open_store(const std::string& data_directory)
 
 /// For the NotificationOutbox of a test.
 inline Salt person_key(std::string_view person) {
-  return Salt::from(crypto::sha256(as_bytes(person)).view());
+  return Salt::from(crypto::digest(as_bytes(person)).view());
 }
 
 inline std::size_t waiting_notices(const LocalStore& store) {

@@ -13,7 +13,7 @@ namespace {
 template <typename Id>
 Id numbered(std::uint64_t seed) {
   return Id::from(
-      BytesView(crypto::sha256(as_bytes(std::to_string(seed))).bytes).subspan(0, Id::kSize));
+      BytesView(crypto::digest(as_bytes(std::to_string(seed))).bytes).subspan(0, Id::kSize));
 }
 
 /// A gateway may state who reads; a clinician could only read as itself.
@@ -98,7 +98,7 @@ void ChainMaker::certify(const AppliedBlock& block) {
     if (!index) continue;
     certificate.signatures.push_back(
         {*index, signer->sign_object(crypto::ObjectType::exec, verify_world().chain_id, epoch.epoch,
-                                     crypto::sha256(encode(certificate.vote)))});
+                                     crypto::digest(encode(certificate.vote)))});
   }
   std::sort(certificate.signatures.begin(), certificate.signatures.end());
   certificate.signatures.resize(crypto::Quorum{epoch.validators.size()}.quorum());

@@ -158,7 +158,7 @@ class Case {
 
   Claim& claim_of(Policy& policy, Stay& stay) {
     const std::string key = policy.name + '\n' + stay.name;
-    const Claim claim{id_cast<ClaimId>(crypto::sha256(as_bytes(key))), policy, stay};
+    const Claim claim{id_cast<ClaimId>(crypto::digest(as_bytes(key))), policy, stay};
     return claims_.emplace(key, claim).first->second;
   }
 

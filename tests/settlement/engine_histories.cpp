@@ -27,7 +27,7 @@ constexpr std::size_t kDecisionsUntilRest = 500;
 
 template <typename Id>
 Id id_named(const std::string& name) {
-  return id_cast<Id>(crypto::sha256(as_bytes(name)));
+  return id_cast<Id>(crypto::digest(as_bytes(name)));
 }
 
 std::int64_t signed_fen(std::uint64_t amount) { return static_cast<std::int64_t>(amount); }

@@ -36,14 +36,14 @@ TEST_CASE("envelope: the commitment is H(domain, record, version, salt, both has
           "[vault][envelope]") {
   const auto sealed = seal_record(record_ref(1, 3), kText).value();
   const WrapContent content = content_of(sealed);
-  CHECK(content.plaintext_hash == crypto::sha256(kText));
+  CHECK(content.plaintext_hash == crypto::digest(kText));
   Bytes bytes = to_bytes("record");
   append(bytes, record_ref(1, 3).record.view());
   append(bytes, Bytes{3, 0, 0, 0});
   append(bytes, content.salt.view());
-  append(bytes, crypto::sha256(kText).view());
-  append(bytes, crypto::sha256(sealed.ciphertext).view());
-  CHECK(sealed.commitment == Commitment::from(crypto::sha256(bytes).view()));
+  append(bytes, crypto::digest(kText).view());
+  append(bytes, crypto::digest(sealed.ciphertext).view());
+  CHECK(sealed.commitment == Commitment::from(crypto::digest(bytes).view()));
 }
 
 TEST_CASE("the same text sealed twice has nothing in common", "[vault][envelope]") {
@@ -148,17 +148,17 @@ TEST_CASE("two data keys open one ciphertext, and only the committed text is acc
   wrap.record = record.record;
   wrap.record_version = record.version;
   wrap.salt = test::numbered<Salt>(6);
-  wrap.plaintext_hash = crypto::sha256(first->view());
+  wrap.plaintext_hash = crypto::digest(first->view());
   wrap.data_key = decltype(wrap.data_key)::from(two.first.view());
   const Commitment commitment =
-      record_commitment(record, wrap.salt, wrap.plaintext_hash, crypto::sha256(two.ciphertext));
+      record_commitment(record, wrap.salt, wrap.plaintext_hash, crypto::digest(two.ciphertext));
   CHECK(check_record(record, commitment, two.ciphertext, encode(wrap)).has_value());
 
   wrap.data_key = decltype(wrap.data_key)::from(two.second.view());
   CHECK(error_of(check_record(record, commitment, two.ciphertext, encode(wrap))) ==
         Errc::bad_commitment);
   // Nor with the second text's own hash: that is another commitment.
-  wrap.plaintext_hash = crypto::sha256(second->view());
+  wrap.plaintext_hash = crypto::digest(second->view());
   CHECK(error_of(check_record(record, commitment, two.ciphertext, encode(wrap))) ==
         Errc::bad_commitment);
 }

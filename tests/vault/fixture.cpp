@@ -61,8 +61,7 @@ void write_file(const std::string& path, BytesView bytes) {
 Validators::Validators(std::uint8_t first_seed, std::uint64_t chain)
     : chain_(numbered<ChainId>(chain)) {
   for (std::uint8_t i = 0; i < 4; ++i) {
-    signers_.push_back(
-        crypto::make_ed25519_signer(seed(static_cast<std::uint8_t>(first_seed + i))));
+    signers_.push_back(crypto::make_signer(seed(static_cast<std::uint8_t>(first_seed + i))));
   }
   std::sort(signers_.begin(), signers_.end(),
             [](const auto& a, const auto& b) { return a->public_key() < b->public_key(); });
@@ -74,7 +73,7 @@ crypto::ExecCertificate Validators::sign(const ledger::Header& header, std::size
   crypto::ExecCertificate certificate;
   certificate.epoch = epoch_.epoch;
   certificate.vote = {header.height, ledger::header_hash(header)};
-  const Hash body = crypto::sha256(encode(certificate.vote));
+  const Hash body = crypto::digest(encode(certificate.vote));
   for (std::size_t i = 0; i < count; ++i) {
     certificate.signatures.push_back(
         {static_cast<ValidatorIndex>(i),
@@ -188,7 +187,7 @@ Delivery Release::deliver_wrap(BytesView wrap_content, const Bytes& ciphertext) 
   out.sealed_wrap = *std::move(wrap);
   out.ciphertext = ciphertext;
   out.release =
-      validators.certify(operation({delivery_hash(out.sealed_wrap), crypto::sha256(ciphertext)}));
+      validators.certify(operation({delivery_hash(out.sealed_wrap), crypto::digest(ciphertext)}));
   return out;
 }
 

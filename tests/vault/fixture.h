@@ -35,7 +35,7 @@ class Validators {
   explicit Validators(std::uint8_t first_seed = 1, std::uint64_t chain = 7);
 
   TrustRoot trust() const {
-    return {chain_, [record = epoch_](Epoch) { return record; }, crypto::ed25519_verifier()};
+    return {chain_, [record = epoch_](Epoch) { return record; }, crypto::verifier()};
   }
   const crypto::EpochRecord& epoch() const { return epoch_; }
   /// A block of three operations whose second is `operation`, certified.

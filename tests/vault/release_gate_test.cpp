@@ -351,9 +351,9 @@ TEST_CASE("a custodian cannot give two readers two texts of one record", "[vault
   wrap.record = record.record;
   wrap.record_version = record.version;
   wrap.salt = numbered<Salt>(6);
-  wrap.plaintext_hash = crypto::sha256(first.value().view());
+  wrap.plaintext_hash = crypto::digest(first.value().view());
   release.grant.commitment =
-      record_commitment(record, wrap.salt, wrap.plaintext_hash, crypto::sha256(two.ciphertext));
+      record_commitment(record, wrap.salt, wrap.plaintext_hash, crypto::digest(two.ciphertext));
   const auto accept = [&](const crypto::Secret& key) {
     wrap.data_key = decltype(wrap.data_key)::from(key.view());
     return release.reader.gate->accept(release.deliver_wrap(encode(wrap), two.ciphertext),

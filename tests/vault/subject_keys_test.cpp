@@ -64,8 +64,7 @@ TEST_CASE("a person has another pseudonym for every audience, and always the sam
 TEST_CASE("subject keys: a SubjectId is the HMAC of the normalized id under the audience's key",
           "[vault][subject]") {
   const auto subject = hospital().subject(kInsurerA, "110105 19491231-002x").value();
-  const Hash expected =
-      crypto::hmac_sha256(seed(2).view(), {as_bytes("subject11010519491231002X")});
+  const Hash expected = crypto::hmac(seed(2).view(), {as_bytes("subject11010519491231002X")});
   CHECK(subject.value == Pseudonym::from(expected.view()));
 }
 

@@ -25,7 +25,7 @@ Result<Holder> load_holder(const Cluster& cluster, const std::string& node,
   TRY(const crypto::Secret passphrase, cli::read_passphrase_file(profile.passphrase_file));
   TRY(const crypto::Keystore keys, crypto::Keystore::load(profile.keystore_file, passphrase));
   TRY(const crypto::Secret* seed, keys.require("member"));
-  return Holder{node, std::move(profile), crypto::make_ed25519_signer(*seed)};
+  return Holder{node, std::move(profile), crypto::make_signer(*seed)};
 }
 
 Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::string& role) {

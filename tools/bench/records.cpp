@@ -47,7 +47,7 @@ Id Records::numbered(std::string_view what, std::uint64_t number) const {
   Bytes bytes(run_.bytes.begin(), run_.bytes.end());
   append(bytes, as_bytes(what));
   append_big_endian(bytes, number, 8);
-  return Id::from(crypto::sha256(bytes).view().subspan(0, Id::kSize));
+  return Id::from(crypto::digest(bytes).view().subspan(0, Id::kSize));
 }
 
 RecordId Records::record(std::uint64_t number) const {

@@ -113,7 +113,7 @@ Result<void> verify_sample(const Cluster& cluster, std::size_t count, Measured& 
             .request_text("GET", fmt::format("/v1/audit/evidence?height={}&leaf={}&min_height={}",
                                              place.height.value, place.leaf, place.height.value)));
     const ledger::Verification verification = ledger::verify_evidence(
-        file, cluster.genesis(), crypto::ed25519_verifier(), contracts::fact_reader());
+        file, cluster.genesis(), crypto::verifier(), contracts::fact_reader());
     if (verification.ok) ++measured.evidence_held;
   }
   return ok();

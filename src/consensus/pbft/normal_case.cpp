@@ -54,7 +54,7 @@ CheckResult PbftEngine::on_propose(ProposeInput& input) {
   Proposal proposal{vote, {}, Proposal::State::waiting_for_bodies};
   proposal.signature =
       config_.signer->sign_object(crypto::ObjectType::pre_prepare, config_.chain_id,
-                                  config_.epoch.epoch, crypto::sha256(encode(vote)));
+                                  config_.epoch.epoch, crypto::digest(encode(vote)));
   slot.proposal = proposal;
   Content& content = slot.content_or_new(vote.digest);
   add_batch(slot, content, std::move(bytes), std::move(batch.transactions), config_.self);

@@ -59,6 +59,6 @@ ProposalsOutcome compute_proposals(const ChainId& chain, Epoch epoch, View view,
   return out;
 }
 
-Hash proposals_hash(const NewViewProposals& proposals) { return crypto::sha256(encode(proposals)); }
+Hash proposals_hash(const NewViewProposals& proposals) { return crypto::digest(encode(proposals)); }
 
 }  // namespace baolian::consensus::pbft

@@ -82,7 +82,7 @@ Result<SharedViewChange> PbftEngine::recovered_view_change(Bytes bytes) const {
     }
   }
   return std::make_shared<const HeldViewChange>(HeldViewChange{
-      envelope.sender, std::move(body), crypto::sha256(envelope.body), std::move(shared)});
+      envelope.sender, std::move(body), crypto::digest(envelope.body), std::move(shared)});
 }
 
 Result<Height> PbftEngine::replay_pp_accept(BytesView body) {

@@ -200,7 +200,7 @@ void PbftEngine::leave_view(View target) {
     body.prepared.push_back(*slot.prepared);
   }
   Bytes encoded = encode(body);
-  const Hash message_hash = crypto::sha256(encoded);
+  const Hash message_hash = crypto::digest(encoded);
   const OwnMessage message =
       sign_message(MessageKind::view_change, crypto::ObjectType::view_change, std::move(encoded));
   changing_.own = message.bytes;
@@ -287,7 +287,7 @@ void PbftEngine::on_view_changes() {
 Result<SharedViewChange> PbftEngine::check_view_change(const Verified& message,
                                                        MessageOrigin passage) {
   const Envelope& envelope = message.envelope();
-  const Hash message_hash = crypto::sha256(envelope.body);
+  const Hash message_hash = crypto::digest(envelope.body);
   const SharedViewChange& held = changing_.held[envelope.sender];
   if (held != nullptr && held->message_hash == message_hash) {
     if (passage == MessageOrigin::direct)
@@ -350,7 +350,7 @@ Result<void> PbftEngine::check_prepared_entries(const ViewChange& body) {
 }
 
 Result<void> PbftEngine::verify_once(const crypto::ExecCertificate& certificate) {
-  const Hash hash = crypto::sha256(encode(certificate));
+  const Hash hash = crypto::digest(encode(certificate));
   if (verified_.contains(hash)) return ok();
   TRY(crypto::check_certificate(certificate, config_.chain_id, config_.epoch, *config_.verifier));
   verified_.add(hash);
@@ -358,7 +358,7 @@ Result<void> PbftEngine::verify_once(const crypto::ExecCertificate& certificate)
 }
 
 Result<void> PbftEngine::verify_once(const crypto::VoteCertificate& certificate) {
-  const Hash hash = crypto::sha256(encode(certificate));
+  const Hash hash = crypto::digest(encode(certificate));
   if (verified_.contains(hash)) return ok();
   TRY(crypto::check_certificate(certificate, crypto::ObjectType::prepare, config_.chain_id,
                                 config_.epoch, *config_.verifier));

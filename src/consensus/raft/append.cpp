@@ -172,7 +172,7 @@ Result<std::vector<TxHash>> RaftEngine::check_entry(const Entry& entry) const {
   }
   if (!config_.verifier->verify_object(
           config_.epoch.validators[entry.leader], crypto::ObjectType::raft_entry, config_.chain_id,
-          config_.epoch.epoch, crypto::sha256(encode(entry.vote)), entry.signature)) {
+          config_.epoch.epoch, crypto::digest(encode(entry.vote)), entry.signature)) {
     return fail(Errc::bad_signature, "an entry is not signed by the leader of its term");
   }
   return transactions;

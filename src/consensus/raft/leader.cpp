@@ -59,7 +59,7 @@ Slot& RaftEngine::append_own(Height index, const Hash& digest) {
   const crypto::Vote vote{term_, index, digest};
   const Signature signature =
       config_.signer->sign_object(crypto::ObjectType::raft_entry, config_.chain_id,
-                                  config_.epoch.epoch, crypto::sha256(encode(vote)));
+                                  config_.epoch.epoch, crypto::digest(encode(vote)));
   slot.proposal = Proposal{vote, signature, Proposal::State::waiting_for_bodies, config_.self};
   terms_.set(index, term_);
   note_seen(index);

@@ -266,7 +266,7 @@ OwnMessage ReplicaEngine::sign_message(MessageKind kind, crypto::ObjectType type
   ASSERT(is_validator() && !run_.stopped);
   OwnMessage out;
   out.signature = config_.signer->sign_object(type, config_.chain_id, config_.epoch.epoch,
-                                              crypto::sha256(body));
+                                              crypto::digest(body));
   out.bytes = make_message(kind, std::move(body), out.signature);
   return out;
 }

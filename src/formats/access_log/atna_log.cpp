@@ -76,7 +76,7 @@ void read_audit_message(pugi::xml_node message, std::int16_t zone, Line& line) {
   }
   apply_event(codes, line);
   std::tie(line.login, line.is_program) = reader_of_message(message, is_program_participant);
-  finish_line(line, value_of(event, "EventDateTime"), zone, crypto::sha256(as_bytes(plain.str())));
+  finish_line(line, value_of(event, "EventDateTime"), zone, crypto::digest(as_bytes(plain.str())));
   // A message is known by what it declares, so that a better reading does not make it a new one.
   if (line.time && !line.number.empty()) {
     line.event = numbered_event(line, reader_of_message(message, is_declared_program).first,

@@ -198,7 +198,7 @@ Hash content_of_row(const Columns& table, const SheetRow& row) {
     if (!cell.empty() && table.heading().cells[i] != "序号") cells.push_back(cell);
   }
   std::ranges::sort(cells);
-  crypto::Sha256 hash;
+  crypto::Digest hash;
   for (const std::string& cell : cells) hash.update(as_bytes(cell)).update(as_bytes("\n"));
   return hash.finish();
 }

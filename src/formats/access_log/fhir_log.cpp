@@ -182,7 +182,7 @@ Line line_of_event(const JsonNode& event, std::string_view source, std::int16_t 
   apply_event(codes, line);
   std::string content;
   append_content(event, content);
-  finish_line(line, text_below(event, {"recorded"}), zone, crypto::sha256(as_bytes(content)));
+  finish_line(line, text_below(event, {"recorded"}), zone, crypto::digest(as_bytes(content)));
   const auto has = [&](const char* key) { return event.find(key) != nullptr; };
   if (text_below(event, {"resourceType"}) != "AuditEvent" ||
       std::ranges::any_of(std::array{"code", "patient", "event", "participant"}, has)) {

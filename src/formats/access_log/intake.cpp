@@ -102,7 +102,7 @@ void take_line(const Log& log, const Line& line, const Surroundings& around, InF
 }  // namespace
 
 Hash identity_of(const Hash& event, std::string_view person) {
-  return crypto::sha256({event.view(), as_bytes(person)});
+  return crypto::digest({event.view(), as_bytes(person)});
 }
 
 Intake begin_intake(const Log& log, TimeMs now) {

@@ -96,7 +96,7 @@ Result<void> check_xml_size(std::string_view xml) {
 /// A number alone is not enough, because a sender of syslog counts from 1 after each start,
 /// and some tables number visits. Spreadsheets drop seconds and leading zeros.
 Hash numbered_event(const Line& line, std::string_view login, Kind kind) {
-  return crypto::sha256({encode(line.time->value / kMinuteMs), encode(kind),
+  return crypto::digest({encode(line.time->value / kMinuteMs), encode(kind),
                          as_bytes(without_leading(login, "0")), as_bytes("\n"),
                          as_bytes(without_leading(line.number, "0"))});
 }
@@ -105,7 +105,7 @@ void finish_line(Line& line, std::string_view time, std::int16_t utc_offset_minu
                  const Hash& content) {
   if (const auto read = read_time(time, utc_offset_minutes)) {
     line.time = read->at;
-    line.event = line.number.empty() ? crypto::sha256({encode(*line.time), content.view()})
+    line.event = line.number.empty() ? crypto::digest({encode(*line.time), content.view()})
                                      : numbered_event(line, line.login, line.kind);
   }
   std::ranges::sort(line.patients);

@@ -13,7 +13,7 @@ namespace {
 constexpr std::uint64_t kNextPage = 1;  ///< as UnreadableLine::beyond
 
 std::uint64_t short_hash(std::string_view text) {
-  return text.empty() ? 0 : read_big_endian(crypto::sha256(as_bytes(text)).view().first(8));
+  return text.empty() ? 0 : read_big_endian(crypto::digest(as_bytes(text)).view().first(8));
 }
 
 /// Logs may count from 1 again, so the number alone does not name a line.

@@ -27,7 +27,7 @@ void ChainWalk::check_state() {
           report.found(Damage::state, std::nullopt, "state row " + to_hex(key),
                        "it is larger than any contract can write");
         }
-        changes.push_back({crypto::sha256(key), crypto::sha256(value)});
+        changes.push_back({crypto::digest(key), crypto::digest(value)});
         if (changes.size() == kUpdateRows) apply();
         report.advance();
       });

@@ -68,7 +68,7 @@ std::vector<StateTree::Change> tree_changes(const std::vector<RowView>& rows) {
     jobs.push_back({row.key, &change.key_hash});
     if (row.value) jobs.push_back({*row.value, &change.value_hash.emplace()});
   }
-  crypto::sha256_many(jobs);
+  crypto::digest_many(jobs);
   return changes;
 }
 

@@ -169,9 +169,9 @@ void Chain::State::build_tree() {
   for (unsigned first = 0, end = kEnd; first < kEnd; first = std::exchange(end, kEnd)) {
     std::vector<StateTree::Change> leaves;
     store->visit(Family::state, {}, {}, [&](BytesView key, BytesView value) {
-      const Hash key_hash = crypto::sha256(key);
+      const Hash key_hash = crypto::digest(key);
       if (key_hash.bytes[0] < first || key_hash.bytes[0] >= end) return;
-      leaves.push_back({key_hash, crypto::sha256(value)});
+      leaves.push_back({key_hash, crypto::digest(value)});
       while (leaves.size() == kPassLeavesMax && end > first + 1) {
         end -= 1 + (end - first) / 8;
         std::erase_if(leaves, [end](const auto& leaf) { return leaf.key_hash.bytes[0] >= end; });

@@ -210,7 +210,7 @@ class Summary {
   void add(const StateQuestion& question) {
     const auto& value = std::get<StateProofs>(evidence_.proofs).value;
     if (value) {
-      say(106, {{"bytes", std::to_string(value->size())}, {"hash", crypto::sha256(*value).hex()}});
+      say(106, {{"bytes", std::to_string(value->size())}, {"hash", crypto::digest(*value).hex()}});
     } else {
       say(107);
     }

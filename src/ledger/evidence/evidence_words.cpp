@@ -128,7 +128,7 @@ struct Words {
   Sentence answer(const StateProofs& proofs) const {
     if (!proofs.value) return speaker.say(26);
     return speaker.say(25, {{"bytes", std::to_string(proofs.value->size())},
-                            {"hash", crypto::sha256(*proofs.value).hex()}});
+                            {"hash", crypto::digest(*proofs.value).hex()}});
   }
 };
 

@@ -45,7 +45,7 @@ Commitment commitment_to(const PersonNumber& number) {
 crypto::SignedBytes signed_link(const PersonLink& link, const ChainId& chain) {
   constexpr std::size_t kTypeAt = 8;
   auto out = crypto::signed_bytes(crypto::ObjectType::transaction, chain, Epoch{},
-                                  crypto::sha256(encode(link)));
+                                  crypto::digest(encode(link)));
   out[kTypeAt] = static_cast<std::uint8_t>(kPersonStatementObject);
   return out;
 }
@@ -70,7 +70,7 @@ Result<InstitutionId> check_person_statement(const PersonStatement& statement, c
                                              const Genesis& genesis, const ChainId& chain,
                                              const crypto::Verifier& verifier) {
   const PersonLink& link = statement.link;
-  const Hash id = crypto::sha256(
+  const Hash id = crypto::digest(
       {as_bytes(crypto::domain::kSubjectLog), link.audience.view(), link.pseudonym.view()});
   if (!is_of_subject(log.kind) || log.id != id) {
     return invalid_evidence("the statement is about another person than the list");

@@ -144,7 +144,7 @@ Result<std::shared_ptr<const Bytes>> ArchiveFile::content(std::size_t frame) con
   const std::uint64_t size = end_of(frame) - line.offset;
   if (size > kFrameBytesMax) return corrupt(line.offset, "no frame is that large");
   TRY(const Bytes packed, read_at(descriptor_, line.offset, static_cast<std::size_t>(size)));
-  if (crypto::sha256(packed) != line.hash) {
+  if (crypto::digest(packed) != line.hash) {
     return corrupt(line.offset, "the frame of " + std::to_string(size) + " bytes from height " +
                                     std::to_string(line.first.value) +
                                     " on does not have the hash of the index");
@@ -221,7 +221,7 @@ Result<void> ArchiveWriter::add(BytesView block) {
 
 Result<void> ArchiveWriter::close_frame() {
   const Bytes packed = pack_frame(frame_);
-  index_.back().hash = crypto::sha256(packed);
+  index_.back().hash = crypto::digest(packed);
   frame_.clear();
   return write(packed);
 }

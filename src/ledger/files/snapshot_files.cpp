@@ -92,7 +92,7 @@ Result<void> spill(const StateReader& rows, const std::string& directory,
     const auto page = rows.scan({}, from, kScanRows);
     is_last = page.size() < kScanRows;
     for (const KeyValue& row : page) {
-      const SpilledRow spilled{chunk_number(crypto::sha256(row.key)),
+      const SpilledRow spilled{chunk_number(crypto::digest(row.key)),
                                static_cast<std::uint32_t>(row.key.size()),
                                static_cast<std::uint32_t>(row.value.size())};
       std::array<std::uint8_t, sizeof spilled> head{};

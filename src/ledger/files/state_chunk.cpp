@@ -41,7 +41,7 @@ Result<void> check_state_chunk(const Hash& state_root, const StateChunk& chunk) 
     if (i > 0 && !(chunk.rows[i - 1].key < row.key)) {
       return bad_chunk(chunk, "its keys are not strictly ascending");
     }
-    leaves.push_back({crypto::sha256(row.key), crypto::sha256(row.value)});
+    leaves.push_back({crypto::digest(row.key), crypto::digest(row.value)});
     if (chunk_number(leaves.back().key_hash) != chunk.number) {
       return bad_chunk(chunk, "a key belongs to another chunk");
     }

@@ -80,7 +80,7 @@ Hash leaf_hash_of(const Hash& key_hash, const Hash& value_hash) {
   bytes[0] = kLeafPrefix;
   std::copy(key_hash.bytes.begin(), key_hash.bytes.end(), bytes.begin() + 1);
   std::copy(value_hash.bytes.begin(), value_hash.bytes.end(), bytes.begin() + 1 + Hash::kSize);
-  return crypto::sha256(bytes);
+  return crypto::digest(bytes);
 }
 
 bool shares_prefix(const Hash& a, const Hash& b, std::size_t bits) {
@@ -118,11 +118,11 @@ Result<void> check_state_proof(const Hash& root, BytesView key, const std::optio
                                const StateProof& proof) {
   const std::size_t depth = proof.siblings.size();
   if (depth > kKeyBits) return bad_proof(kTooLong);
-  const Hash key_hash = crypto::sha256(key);
+  const Hash key_hash = crypto::digest(key);
   Hash hash;  // zeros: the path ends at an empty subtree
   if (value) {
     if (proof.other_leaf) return bad_proof("a proof of a value names no other leaf");
-    hash = leaf_hash_of(key_hash, crypto::sha256(*value));
+    hash = leaf_hash_of(key_hash, crypto::digest(*value));
   } else if (proof.other_leaf) {
     if (proof.other_leaf->key_hash == key_hash) return bad_proof("the other leaf is the key's own");
     if (!shares_prefix(proof.other_leaf->key_hash, key_hash, depth)) {
@@ -742,7 +742,7 @@ std::size_t StateTree::memory_bytes() const {
 }
 
 StateProof StateTree::prove(BytesView key) const {
-  const Hash key_hash = crypto::sha256(key);
+  const Hash key_hash = crypto::digest(key);
   return nodes_->prove({key_hash, kKeyBits});
 }
 

@@ -37,7 +37,7 @@ Hash grant_statement_hash(const SettlementFile& file) {
   Bytes plain = encode(BalanceOpening{file.overpayment, file.kept.blinding});
   const Bytes cause = file.facts.grant ? encode(file.facts.grant->cause) : Bytes{};
   plain.insert(plain.end(), cause.begin(), cause.end());
-  return crypto::sha256(plain);
+  return crypto::digest(plain);
 }
 
 /// One hash for each decision, by its number; zeros where this node has no statement to act on.

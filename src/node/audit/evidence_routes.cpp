@@ -136,7 +136,7 @@ Result<std::string> person_evidence(const ApiCall& call, const v1::AuditPersonEv
       v1::number_or(in.version, "version", kVersion, kVersion, UINT16_MAX));
   TRY(ledger::EvidenceDraft draft,
       draft_list(call, log, from, to, static_cast<std::uint16_t>(version)));
-  TRY(draft.add_person(*statement, call.services.chain, crypto::ed25519_verifier()));
+  TRY(draft.add_person(*statement, call.services.chain, crypto::verifier()));
   return finish_when_certified(call, draft);
 }
 

@@ -191,7 +191,7 @@ Result<v1::OpenAccessReport::Out> open_report(const KeptLogs& logs, const ApiCal
     if (!part) return gone;
     for (const std::string& line : part->lines) {
       lines.push_back(line);
-      append(hashes, crypto::sha256(as_bytes(line)).view());
+      append(hashes, crypto::digest(as_bytes(line)).view());
     }
     for (const KeptAccess& one : part->accesses) add_persons_of(logs, system.name, one, persons);
   }

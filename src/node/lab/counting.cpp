@@ -258,8 +258,8 @@ class PersonCounter {
   Result<CountedBill> counted(const input::SheetRow& row, const pricing::Bill& bill) {
     TRY(const contracts::ClaimPayload stay, contracts::decode_bill(bill.payload));
     CountedBill out{
-        .person = first_bytes(crypto::sha256(as_bytes(bill.person)).view()),
-        .content = first_bytes(crypto::sha256(BytesView(bill.payload)).view()) ^ bill.equal_persons,
+        .person = first_bytes(crypto::digest(as_bytes(bill.person)).view()),
+        .content = first_bytes(crypto::digest(BytesView(bill.payload)).view()) ^ bill.equal_persons,
         .total = stay.invoices.front().total.value_or(0),
         .paid_by_basic = stay.invoices.front().basic_pool.value_or(0),
         .class_c = stay.items.back().amount.value_or(0),

@@ -49,7 +49,7 @@ Result<Next> AccessNotices::reconcile(const FlagId& id) const {
   const Salt key = services_.keys.salt_of("improper-access", {});
   for (const std::string& person : flag->staff->persons) {
     // Several rules often flag the same accesses, so a person gets one notice for a day.
-    const Hash about = crypto::hmac_sha256(key.view(), {as_bytes(person)});
+    const Hash about = crypto::hmac(key.view(), {as_bytes(person)});
     TRY(notices_.post({{}, notice_id(kKind, about, flag->staff->day), kKind, person, text}));
   }
   const auto locked = services_.flags.lock(*flag);

@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t kOverdueFlagsCounted = 100;
 
 Hash flag_group_of_day(std::uint32_t day) {
-  return crypto::sha256(as_bytes("flags of day " + std::to_string(day)));
+  return crypto::digest(as_bytes("flags of day " + std::to_string(day)));
 }
 
 Hash flag_group(const Flag& flag) {

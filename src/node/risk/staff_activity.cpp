@@ -83,7 +83,7 @@ Result<Hash> StaffSources::digest(TimeMs from, TimeMs to) const {
   for (const StaffEntry& form : forms_) {
     if (from <= form.at && form.at < to) append_key(all, form.at);
   }
-  return crypto::sha256(all);
+  return crypto::digest(all);
 }
 
 Result<StaffActivity> StaffSources::read(TimeMs from, TimeMs to) const {

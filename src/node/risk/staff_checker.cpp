@@ -119,7 +119,7 @@ struct StaffFlagsOfDay {
 
   FlagId id_of(const std::string& rule, const contracts::AccessReader& reader,
                unsigned number) const {
-    return crypto::sha256(
+    return crypto::digest(
         {as_bytes("staff flag"), encode(day.day), reader.view(), encode(number), as_bytes(rule)});
   }
 

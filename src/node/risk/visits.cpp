@@ -47,7 +47,7 @@ Visits::Visits(const Services& services)
                 [this] { return drop_old(); }) {}
 
 LogMark Visits::mark_of(std::string_view text) const {
-  const Hash hash = crypto::hmac_sha256(key_.view(), {as_bytes(text)});
+  const Hash hash = crypto::hmac(key_.view(), {as_bytes(text)});
   return LogMark::from(hash.view().first(LogMark::kSize));
 }
 

@@ -186,7 +186,7 @@ void Checker::on_evidence(node::ReplicaId node,
     const crypto::EpochRecord& epoch = *record_of(one.epoch);
     const auto is_signed = [&](const Bytes& body, const Signature& signature) {
       return crypto::toy_verifier().verify_object(epoch.validators[one.signer], one.type,
-                                                  world_.chain_id, one.epoch, crypto::sha256(body),
+                                                  world_.chain_id, one.epoch, crypto::digest(body),
                                                   signature);
     };
     if (one.first_body == one.second_body || !is_signed(one.first_body, one.first_signature) ||

@@ -169,7 +169,7 @@ void Checker::on_view_change(node::ReplicaId from, const MessageView& message) {
   if (!change) return violation("I13: " + name(from) + " sent a VIEW-CHANGE that does not decode");
   const bool is_new =
       fill_slot({from, message.kind, message.epoch.value, change->new_view.value, 0},
-                crypto::sha256(message.body));
+                crypto::digest(message.body));
   Sent& sent = sent_[{from, message.epoch}];
   if (change->new_view < sent.view_change) {
     violation("I6: " + name(from) + " sent a VIEW-CHANGE" + in(change->new_view) +
@@ -210,7 +210,7 @@ void Checker::on_new_view(node::ReplicaId from, const MessageView& message) {
   const auto view = decode<pbft::NewView>(message.body);
   if (!view) return violation("V5: " + name(from) + " sent a NEW-VIEW that does not decode");
   fill_slot({from, message.kind, message.epoch.value, view->view.value, 0},
-            crypto::sha256(message.body));
+            crypto::digest(message.body));
   View& last = sent_[{from, message.epoch}].new_view;
   last = std::max(last, view->view);
   if (durable_[{from, message.epoch}].entered < view->view) {
@@ -248,7 +248,7 @@ std::string Checker::fault_of(const crypto::Signatures& signatures, crypto::Obje
   const crypto::EpochRecord& record = *known;
   const std::size_t count = record.validators.size();
   if (signatures.size() < quorum(epoch)) return "too few signatures";
-  const Hash body_hash = crypto::sha256(body);
+  const Hash body_hash = crypto::digest(body);
   const crypto::IndexedSignature* last = nullptr;
   for (const crypto::IndexedSignature& one : signatures) {
     if (one.validator >= count) return "a signer that is no validator";
@@ -266,7 +266,7 @@ void Checker::check_certificate(node::ReplicaId from, const crypto::VoteCertific
                                 crypto::ObjectType type) {
   Bytes bytes = encode(certificate);
   bytes.push_back(static_cast<std::uint8_t>(type));
-  if (!checked_.insert(crypto::sha256(bytes)).second) return;
+  if (!checked_.insert(crypto::digest(bytes)).second) return;
   const std::string fault =
       fault_of(certificate.signatures, type, certificate.epoch, encode(certificate.vote));
   if (fault.empty()) return;
@@ -275,7 +275,7 @@ void Checker::check_certificate(node::ReplicaId from, const crypto::VoteCertific
 }
 
 void Checker::check_certificate(node::ReplicaId from, const crypto::ExecCertificate& certificate) {
-  if (!checked_.insert(crypto::sha256(encode(certificate))).second) return;
+  if (!checked_.insert(crypto::digest(encode(certificate))).second) return;
   const std::string fault = fault_of(certificate.signatures, crypto::ObjectType::exec,
                                      certificate.epoch, encode(certificate.vote));
   if (fault.empty()) return;

@@ -91,14 +91,14 @@ class BadNewView final : public ByzantineScript {
  private:
   /// H(O) for an O without proposals.
   static Hash proposals_hash(View view, Height checkpoint) {
-    return crypto::sha256(encode(pbft::NewViewProposals{view, checkpoint, {}}));
+    return crypto::digest(encode(pbft::NewViewProposals{view, checkpoint, {}}));
   }
 
   void remember(const MessageView& message) {
     if (message.kind != MessageKind::view_change) return;
     auto body = decode<pbft::ViewChange>(message.body);
     if (!body) return;
-    const Hash hash = crypto::sha256(message.body);
+    const Hash hash = crypto::digest(message.body);
     const auto latest = latest_.find(message.sender);
     if (latest != latest_.end() && latest->second.message_hash == hash) return;
     if (latest != latest_.end()) earlier_[message.sender] = latest->second;

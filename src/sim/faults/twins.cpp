@@ -217,7 +217,7 @@ class Play {
     Bytes body;
     Encoder encoder(body);
     encoder.integer(next_transaction_++);
-    const TxHash hash{crypto::sha256(body).bytes};
+    const TxHash hash{crypto::digest(body).bytes};
     const auto shared = std::make_shared<const Bytes>(std::move(body));
     bodies_.emplace(hash, shared);
     hosts_[endpoint]->propose(hash, shared);

@@ -100,7 +100,7 @@ void OperationGenerator::end_policy() {
     if (is_taken_back) line.last_day = death->end->earlier_last_day;
     content.died_on = is_taken_back || line.last_day == state.to_day ? 0 : today();
     line.evidence = contracts::id_cast<Commitment>(
-        crypto::sha256(encode(death.value_or(contracts::PolicyDeathState{}))));
+        crypto::digest(encode(death.value_or(contracts::PolicyDeathState{}))));
   }
   const auto own = std::ranges::find(persons_, state.subject.value, &Person::pseudonym);
   const Person& person = own != persons_.end() ? *own : one_of(persons_);

@@ -16,7 +16,7 @@ Result<std::unique_ptr<crypto::Signer>> member_signer(const cli::Profile& profil
   TRY(const crypto::Secret passphrase, cli::read_passphrase_file(profile.passphrase_file));
   TRY(const crypto::Keystore keystore, crypto::Keystore::load(profile.keystore_file, passphrase));
   TRY(const crypto::Secret* seed, keystore.require("member"));
-  return crypto::make_ed25519_signer(*seed);
+  return crypto::make_signer(*seed);
 }
 
 /// One connection that signs as a member.

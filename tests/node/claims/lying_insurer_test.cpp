@@ -229,7 +229,7 @@ class SettledStay {
       out.file.payouts = {{0, crypto::new_blinding()}};
       copy.lines[0].payout = commitment_to(out.file.payouts[0]);
       out.file.content = encode(copy);
-    } while (crypto::sha256(out.file.content) > crypto::sha256(encode(asked_)));
+    } while (crypto::digest(out.file.content) > crypto::digest(encode(asked_)));
     node.services().openings.keep(out);
     return out;
   }

@@ -8,7 +8,7 @@
 namespace baolian::node {
 namespace {
 
-Hash hash_of_text(const std::string& text) { return crypto::sha256(as_bytes(text)); }
+Hash hash_of_text(const std::string& text) { return crypto::digest(as_bytes(text)); }
 
 /// Each letter is an invoice. `charges` tells two issues of them apart.
 BillStatement stating(const std::string& valid, const std::string& cancelled = "",

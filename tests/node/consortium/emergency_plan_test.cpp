@@ -14,7 +14,7 @@ struct Survivors {
   Survivors() {
     for (std::uint8_t n = 1; n <= 4; ++n) {
       std::array<std::uint8_t, 32> seed{n};
-      keys.emplace_back(crypto::make_ed25519_signer(crypto::Secret::copy_of(seed)));
+      keys.emplace_back(crypto::make_signer(crypto::Secret::copy_of(seed)));
     }
     const auto by_key = [](const auto& a, const auto& b) {
       return a->public_key() < b->public_key();

@@ -166,7 +166,7 @@ TEST_CASE("every profile of a new network belongs to a member and pins its node"
     const auto keystore =
         Network::open_keystore(folder + profile["keystore"].get<std::string>(),
                                folder + profile["passphrase_file"].get<std::string>());
-    const auto key = crypto::make_ed25519_signer(*keystore.require("member").value())->public_key();
+    const auto key = crypto::make_signer(*keystore.require("member").value())->public_key();
     const auto encryption =
         crypto::make_encryption_key_pair(*keystore.require("encryption").value());
     std::size_t node = 0;

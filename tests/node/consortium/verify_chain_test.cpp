@@ -597,7 +597,7 @@ TEST_CASE("verify-node: a checkpoint of another node is the same, ahead, or anot
       if (!index) continue;
       other.certificate.signatures.push_back(
           {*index, signer->sign_object(crypto::ObjectType::exec, test::verify_world().chain_id,
-                                       Epoch{1}, crypto::sha256(encode(other.certificate.vote)))});
+                                       Epoch{1}, crypto::digest(encode(other.certificate.vote)))});
     }
     std::sort(other.certificate.signatures.begin(), other.certificate.signatures.end());
     CHECK(epoch.validators != second.validators);

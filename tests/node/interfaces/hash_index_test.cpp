@@ -17,7 +17,7 @@ TEST_CASE("the explorer's index rules out only blocks that it has read") {
     return ask_index(services, Height{height}, id.view()).may_have;
   };
   // Block 1 has a transaction whose operation names an id.
-  const Hash named = crypto::sha256(as_bytes("a product"));
+  const Hash named = crypto::digest(as_bytes("a product"));
   ledger::Operation operation;
   operation.kind = static_cast<std::uint16_t>(contracts::OperationKind::product_register);
   append(operation.content, named.view());

@@ -17,7 +17,7 @@ namespace {
 nlohmann::json listed_region(int code) {
   return {{"code", std::to_string(code)},
           {"name", "宁波"},
-          {"chain_id", crypto::sha256(as_bytes(std::to_string(code))).hex()}};
+          {"chain_id", crypto::digest(as_bytes(std::to_string(code))).hex()}};
 }
 
 Result<Directory> directory_with(const std::vector<nlohmann::json>& entries) {
@@ -27,10 +27,9 @@ Result<Directory> directory_with(const std::vector<nlohmann::json>& entries) {
 TEST_CASE("a directory finds its regions, and names a wrong entry", "[regions]") {
   std::vector<nlohmann::json> all;
   for (int code = 330'299; code >= 330'000; --code) all.push_back(listed_region(code));
-  all[99]["office"] = {
-      {"address", "office.example:8443"},
-      {"fingerprint", Hash{}.hex()},
-      {"key", crypto::make_ed25519_signer(crypto::new_seed())->public_key().hex()}};
+  all[99]["office"] = {{"address", "office.example:8443"},
+                       {"fingerprint", Hash{}.hex()},
+                       {"key", crypto::make_signer(crypto::new_seed())->public_key().hex()}};
   const auto read = directory_with(all);
   REQUIRE(read);
   CHECK(read->regions.front().code == "330000");
@@ -183,7 +182,7 @@ TEST_CASE("a message needs an applied export of itself", "[regions]") {
 }
 
 TEST_CASE("an answer counts only for its message and from its office", "[regions]") {
-  const auto key = crypto::make_ed25519_signer(crypto::new_seed());
+  const auto key = crypto::make_signer(crypto::new_seed());
   const Region home{"330200", "Ningbo", crypto::random_id<ChainId>(),
                     OfficeAddress{.key = key->public_key()}};
   const auto commitment = crypto::random_id<Commitment>();

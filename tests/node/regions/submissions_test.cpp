@@ -10,7 +10,7 @@ TEST_CASE("a sender's undecided submissions have a limit at the office", "[invoi
   const Services& services = office.services();
   const auto submission = [&](std::uint32_t number) {
     return Submission{
-        .status = {crypto::sha256(encode(number)), office.insurer(), services.clock()},
+        .status = {crypto::digest(encode(number)), office.insurer(), services.clock()},
         .person = "999999199001010018",
         .parts = 32};
   };

@@ -77,7 +77,7 @@ SharedBytes status_message(ValidatorIndex sender, std::uint64_t certified) {
   body.executed = Height{certified};
   const Bytes encoded = encode(body);
   const Signature signature = world().node_signers[sender]->sign_object(
-      crypto::ObjectType::status, world().chain_id, Epoch{0}, crypto::sha256(encoded));
+      crypto::ObjectType::status, world().chain_id, Epoch{0}, crypto::digest(encoded));
   return consensus::make_envelope(consensus::MessageKind::status, Epoch{0}, sender, encoded,
                                   signature);
 }

@@ -43,7 +43,7 @@ crypto::ExecCertificate certify(const AppliedBlock& block) {
   certificate.vote = {block.height, block.header_hash};
   certificate.signatures.push_back(
       {0, world().node_signers[0]->sign_object(crypto::ObjectType::exec, world().chain_id, Epoch{},
-                                               crypto::sha256(encode(certificate.vote)))});
+                                               crypto::digest(encode(certificate.vote)))});
   return certificate;
 }
 

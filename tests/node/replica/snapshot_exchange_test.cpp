@@ -43,7 +43,7 @@ void append_block(ledger::Chain& chain) {
   crypto::ExecCertificate certificate;
   certificate.epoch = header.epoch;
   certificate.vote = {header.height, ledger::header_hash(header)};
-  const Hash body = crypto::sha256(encode(certificate.vote));
+  const Hash body = crypto::digest(encode(certificate.vote));
   for (ValidatorIndex i = 0; i < 3; ++i) {
     certificate.signatures.push_back(
         {i, world().node_signers[i]->sign_object(crypto::ObjectType::exec, header.chain_id,

@@ -13,7 +13,7 @@ const auto kChain = numbered<ChainId>(1);
 
 struct Client {
   std::unique_ptr<crypto::Signer> signer =
-      crypto::make_ed25519_signer(crypto::Secret::copy_of(Bytes(32, 7)));
+      crypto::make_signer(crypto::Secret::copy_of(Bytes(32, 7)));
 
   std::string sign(TimeMs now = kNow, const Hash& server = {}) const {
     return sign_api_request("POST", "/v1/records?x=1", "{\"a\":1}", now, kChain, *signer, server);
@@ -33,7 +33,7 @@ void require_refused(const Result<PublicKey>& result) {
 
 TEST_CASE("a signed request names the key that signed it", "[api-auth]") {
   const Client client;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   const auto key = check(node, client.sign());
   REQUIRE(key.has_value());
   CHECK(*key == client.signer->public_key());
@@ -41,7 +41,7 @@ TEST_CASE("a signed request names the key that signed it", "[api-auth]") {
 
 TEST_CASE("a request is accepted within 60 s of the node's clock, both ways", "[api-auth]") {
   const Client client;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   const auto at = [&](std::int64_t offset_ms) {
     const TimeMs time{
         static_cast<std::uint64_t>(static_cast<std::int64_t>(kNow.value) + offset_ms)};
@@ -57,7 +57,7 @@ TEST_CASE("a request is accepted within 60 s of the node's clock, both ways", "[
 
 TEST_CASE("a nonce is accepted once, at any time of the window", "[api-auth]") {
   const Client client;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   const std::string header = client.sign();
   REQUIRE(check(node, header, TimeMs{kNow.value - 60'000}).has_value());
   for (const std::uint64_t later : {0U, 1U, 60'000U, 119'999U, 120'000U}) {
@@ -71,7 +71,7 @@ TEST_CASE("a nonce is accepted once, at any time of the window", "[api-auth]") {
 TEST_CASE("a request whose body takes minutes is judged by when its header came, once",
           "[api-auth]") {
   const Client client;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   const std::string header = client.sign();
   const auto refused = [&](TimeMs now) { return !node.admit(header, now).has_value(); };
   const TimeMs later{kNow.value + 600'000};
@@ -97,7 +97,7 @@ TEST_CASE("a request whose body takes minutes is judged by when its header came,
 TEST_CASE("an unknown key is refused before its body is read", "[api-auth]") {
   const Client client;
   bool is_member = false;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier(),
+  ApiAuthenticator node(kChain, crypto::verifier(),
                         {.may_ask = [&](const PublicKey&) { return is_member; }});
   const std::string header = client.sign();
   CHECK(node.admit(header, kNow).error().code == Errc::not_authorized);
@@ -107,7 +107,7 @@ TEST_CASE("an unknown key is refused before its body is read", "[api-auth]") {
 
 TEST_CASE("a request is not accepted again after the node's clock was set back", "[api-auth]") {
   const Client client;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   const std::string header = client.sign();
   REQUIRE(check(node, header).has_value());
   const TimeMs later{kNow.value + 600'000};
@@ -120,7 +120,7 @@ TEST_CASE("a request is not accepted again after the node's clock was set back",
 
 TEST_CASE("a request of before the start is refused: a restart forgets nonces", "[api-auth]") {
   const Client client;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier(), {.started = kNow});
+  ApiAuthenticator node(kChain, crypto::verifier(), {.started = kNow});
   require_refused(check(node, client.sign(TimeMs{kNow.value - 1})));
   CHECK(check(node, client.sign()).has_value());
 }
@@ -128,8 +128,7 @@ TEST_CASE("a request of before the start is refused: a restart forgets nonces", 
 TEST_CASE("requests are accepted after a clock that was ahead at the start was corrected",
           "[api-auth]") {
   const Client client;
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier(),
-                        {.started = TimeMs{kNow.value + 600'000}});
+  ApiAuthenticator node(kChain, crypto::verifier(), {.started = TimeMs{kNow.value + 600'000}});
   const std::string older = client.sign(TimeMs{kNow.value - 1});
   CHECK(check(node, client.sign()).has_value());
   require_refused(check(node, older));
@@ -138,7 +137,7 @@ TEST_CASE("requests are accepted after a clock that was ahead at the start was c
 TEST_CASE("changed body, target or method is refused", "[api-auth]") {
   const Client client;
   const std::string header = client.sign();
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   require_refused(node.check(header, "POST", "/v1/records?x=1", "{\"a\":2}", kNow));
   require_refused(node.check(header, "POST", "/v1/records?x=1", "", kNow));
   require_refused(node.check(header, "POST", "/v1/records?x=2", "{\"a\":1}", kNow));
@@ -153,10 +152,10 @@ TEST_CASE("changed body, target or method is refused", "[api-auth]") {
 
 TEST_CASE("a request for another chain or another node is refused", "[api-auth]") {
   const Client client;
-  ApiAuthenticator other_chain(numbered<ChainId>(2), crypto::ed25519_verifier());
+  ApiAuthenticator other_chain(numbered<ChainId>(2), crypto::verifier());
   require_refused(check(other_chain, client.sign()));
   const auto here = numbered<Hash>(3);
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier(), {.server = here});
+  ApiAuthenticator node(kChain, crypto::verifier(), {.server = here});
   CHECK(check(node, client.sign(kNow, here)).has_value());
   require_refused(check(node, client.sign(kNow, numbered<Hash>(4))));
   require_refused(check(node, client.sign()));
@@ -170,7 +169,7 @@ TEST_CASE("a key that may not ask is refused and costs no memory", "[api-auth]")
     asked.push_back(key);
     return false;
   };
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier(), options);
+  ApiAuthenticator node(kChain, crypto::verifier(), options);
   require_refused(check(node, client.sign()));
   CHECK(asked == std::vector<PublicKey>{client.signer->public_key()});
 }
@@ -182,7 +181,7 @@ TEST_CASE("a changed header is refused", "[api-auth]") {
     std::string changed = header;
     char& digit = changed[changed.find(name) + name.size() + 4];
     digit = digit == '1' ? '2' : '1';
-    ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+    ApiAuthenticator node(kChain, crypto::verifier());
     require_refused(check(node, changed));
   }
 }
@@ -194,7 +193,7 @@ TEST_CASE("a malformed header is refused", "[api-auth]") {
     out.replace(out.find(name), name.size(), std::string(name.size(), 'x'));
     return out;
   };
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   const std::vector<std::string> bad = {"",
                                         "Baolian",
                                         "Baolian ",
@@ -219,7 +218,7 @@ TEST_CASE("a malformed header is refused", "[api-auth]") {
 
 TEST_CASE("a key of another algorithm is refused", "[api-auth]") {
   const auto toy = crypto::make_toy_signer(1);
-  ApiAuthenticator node(kChain, crypto::ed25519_verifier());
+  ApiAuthenticator node(kChain, crypto::verifier());
   require_refused(
       check(node, sign_api_request("POST", "/v1/records?x=1", "{\"a\":1}", kNow, kChain, *toy)));
 }

@@ -158,7 +158,7 @@ KeptDecision kept_decision() {
   return out;
 }
 
-const Hash kProposal = crypto::sha256(SignedProposal().content);
+const Hash kProposal = crypto::digest(SignedProposal().content);
 
 KeptForms kept_forms() {
   KeptForms out;

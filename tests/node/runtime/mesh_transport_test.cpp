@@ -37,7 +37,7 @@ TEST_CASE("an address that cannot be read stops no node", "[mesh-transport]") {
   Replica::Config of_replica;
   of_replica.directory = directory.path() + "/data";
   of_replica.genesis = genesis;
-  of_replica.signer = crypto::make_ed25519_signer(*keystore->require(key_name::kConsensus).value());
+  of_replica.signer = crypto::make_signer(*keystore->require(key_name::kConsensus).value());
   const auto replica = Replica::open(std::move(of_replica)).value();
   const auto memory = PeerIncarnations::open(directory.path() + "/peers.bin").value();
   MeshTransport::Config of_mesh;
@@ -65,8 +65,7 @@ struct Station {
     Replica::Config of_replica;
     of_replica.directory = directory;
     of_replica.genesis = genesis;
-    of_replica.signer =
-        crypto::make_ed25519_signer(*keystore->require(key_name::kConsensus).value());
+    of_replica.signer = crypto::make_signer(*keystore->require(key_name::kConsensus).value());
     replica = Replica::open(std::move(of_replica)).value();
     memory = PeerIncarnations::open(directory + "/peers.bin").value();
     const HostPort listen = parse_host_port(config.mesh_listen).value();

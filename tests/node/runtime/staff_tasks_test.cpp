@@ -194,7 +194,7 @@ TEST_CASE("a refused answer is not stored", "[node][tasks]") {
 TEST_CASE("pages of any size have each open task of the member's roles once", "[node][tasks]") {
   TaskDesk desk;
   for (std::uint64_t i = 0; i < 600; ++i)
-    desk.totals[crypto::sha256(encode(i))] = i % 20 == 0 ? 100 : 0;
+    desk.totals[crypto::digest(encode(i))] = i % 20 == 0 ? 100 : 0;
   std::vector<std::string> expected;
   for (const std::string kind : {"bill-", "order-"}) {
     for (const auto& [subject, total] : desk.totals) {

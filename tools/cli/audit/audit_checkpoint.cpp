@@ -39,12 +39,12 @@ struct Verifier {
   ChainId chain;
 
   Result<crypto::EpochRecord> epoch_after(const std::vector<ledger::EpochTransition>& trail) const {
-    return ledger::follow_trail(genesis, chain, trail, crypto::ed25519_verifier());
+    return ledger::follow_trail(genesis, chain, trail, crypto::verifier());
   }
   Result<void> check(const Header& header, const crypto::ExecCertificate& certificate,
                      const crypto::EpochRecord& epoch) const {
     TRY(ledger::check_header(header, chain, epoch));
-    return ledger::check_certified(header, certificate, chain, epoch, crypto::ed25519_verifier());
+    return ledger::check_certified(header, certificate, chain, epoch, crypto::verifier());
   }
 };
 

@@ -135,8 +135,7 @@ struct Checked {
 
 Checked check(const std::string& file, const ledger::Genesis& genesis) {
   const auto verify = [&](std::string_view text) {
-    return ledger::verify_evidence(text, genesis, crypto::ed25519_verifier(),
-                                   contracts::fact_reader());
+    return ledger::verify_evidence(text, genesis, crypto::verifier(), contracts::fact_reader());
   };
   Checked out{verify(file)};
   if (out.verification.ok) return out;

@@ -169,7 +169,7 @@ Result<std::string> sign_proposal(const Context& context, const json& proposal,
   TRY(operation.content, from_hex(proposal.value(form, "")));
   TRY(const contracts::ClaimsDecide content, decode<contracts::ClaimsDecide>(operation.content));
   // A person signs a decision on this claim, and nothing else that a node might prepare.
-  const std::string hash = crypto::sha256(operation.content).hex();
+  const std::string hash = crypto::digest(operation.content).hex();
   const auto wanted =
       options.verdict == kAskPaper ? contracts::Outcome::needs_paper : contracts::Outcome::payable;
   const bool is_asked = content.claim.hex() == options.claim && content.outcome == wanted &&

@@ -112,7 +112,7 @@ Result<VerifiedArchive> verify(const VerifyArguments& arguments) {
   TRY(ledger::check_genesis(genesis));
   const auto writes = contracts::genesis_writes(genesis);
   const auto batches = node::batch_reader(ledger::chain_id_of(genesis));
-  const ledger::ChainAuditConfig config{genesis, writes, batches, crypto::ed25519_verifier(),
+  const ledger::ChainAuditConfig config{genesis, writes, batches, crypto::verifier(),
                                         arguments.skip_signatures
                                             ? ledger::TransactionSignatures::skipped
                                             : ledger::TransactionSignatures::verified};

@@ -19,7 +19,7 @@ struct MemberKeys {
   crypto::Secret encryption = crypto::new_seed();
 
   void fill(ledger::Member& member) const {
-    member.signing_key = crypto::make_ed25519_signer(signing)->public_key();
+    member.signing_key = crypto::make_signer(signing)->public_key();
     member.encryption_key = crypto::make_encryption_key_pair(encryption).public_key;
   }
 };

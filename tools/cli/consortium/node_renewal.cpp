@@ -61,9 +61,7 @@ Result<NodeKeystore> open_node(const std::string& config_file) {
   return out;
 }
 
-PublicKey key_of(const crypto::Secret& seed) {
-  return crypto::make_ed25519_signer(seed)->public_key();
-}
+PublicKey key_of(const crypto::Secret& seed) { return crypto::make_signer(seed)->public_key(); }
 
 PublicKey node_key(const crypto::Keystore& keystore) {
   return key_of(*keystore.find(key_name::kConsensus));
@@ -339,8 +337,8 @@ Result<json> finish_stopped(const RenewalOptions& options) {
   TRY(const NodeKeystore node, open_node(options.config));
   if (node.next && !options.confirm) {
     TRY(const crypto::Secret* seed, node.keystore.require(key_name::kConsensus));
-    TRY(const bool is_known, node::chain_has_node(node.config, crypto::make_ed25519_signer(*seed),
-                                                  node_key(*node.next)));
+    TRY(const bool is_known,
+        node::chain_has_node(node.config, crypto::make_signer(*seed), node_key(*node.next)));
     if (!is_known) {
       return fail(Errc::rejected,
                   "the chain on this machine does not have the new key: its proposal is not "

@@ -169,7 +169,7 @@ constexpr std::size_t kPoliciesShown = 50;
 std::string request_of_part(const std::string& base, std::size_t part) {
   if (part == 0) return base;
   const std::string name = base + "/" + std::to_string(part);
-  return crypto::sha256(as_bytes(name)).hex().substr(0, 2 * RequestId::kSize);
+  return crypto::digest(as_bytes(name)).hex().substr(0, 2 * RequestId::kSize);
 }
 
 Result<json> enrol(Context& context, EnrolOptions& options) {

@@ -97,7 +97,7 @@ Result<json> revoke_all(Context& context, const RevokeOptions& options) {
     Context part = context;
     if (!part.request_id.empty()) {
       const std::string both = context.request_id + id;
-      part.request_id = crypto::sha256(as_bytes(both)).hex().substr(0, 2 * RequestId::kSize);
+      part.request_id = crypto::digest(as_bytes(both)).hex().substr(0, 2 * RequestId::kSize);
     }
     const auto done = revoke_one(part, id, evidence, options.evidence.key);
     if (!done) {

@@ -113,7 +113,7 @@ Result<json> send_as_employee(Context& context, const std::string& target, json 
 Result<PublicKey> new_person_key(const std::string& path, const std::string& passphrase_file) {
   TRY(const crypto::Secret passphrase, read_passphrase_file(passphrase_file));
   crypto::Secret seed = crypto::new_seed();
-  const PublicKey key = crypto::make_ed25519_signer(seed)->public_key();
+  const PublicKey key = crypto::make_signer(seed)->public_key();
   crypto::Keystore keystore;
   TRY(keystore.add(std::string(kEntry), std::move(seed)));
   TRY(keystore.save_new(path, passphrase, crypto::Keystore::Cost::interactive));
@@ -122,7 +122,7 @@ Result<PublicKey> new_person_key(const std::string& path, const std::string& pas
 
 Result<PersonKey> PersonKey::load(const std::string& path, const std::string& passphrase_file) {
   TRY(const crypto::Secret seed, read_seed(path, passphrase_file, kEntry, "the person's key"));
-  return PersonKey(crypto::make_ed25519_signer(seed));
+  return PersonKey(crypto::make_signer(seed));
 }
 
 Result<json> PersonKey::sign_and_send(ApiClient& client, const Profile& profile, const json& asked,

@@ -28,7 +28,7 @@ struct NewOutletOptions {
 Result<json> new_outlet(const NewOutletOptions& options) {
   const crypto::Secret seed = crypto::new_seed();
   OutletCard card = options.card;
-  card.key = crypto::make_ed25519_signer(seed)->public_key();
+  card.key = crypto::make_signer(seed)->public_key();
   TRY(check_outlet_card(card));
   TRY(node::parse_host_port(options.office));
   const auto fingerprint = Hash::from_hex_text(options.fingerprint);

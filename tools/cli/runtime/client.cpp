@@ -215,7 +215,7 @@ Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
                         "the " + holder + " key"));
     opened = wanted;
   }
-  return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(seed));
+  return std::unique_ptr<crypto::Signer>(crypto::make_signer(seed));
 }
 
 }  // namespace

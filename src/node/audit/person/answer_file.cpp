@@ -54,8 +54,7 @@ Result<std::string> check_answer_signer(const AnswerFile& file, const ledger::Ev
   if (signer == nullptr || std::ranges::count(signer->roles, ledger::Role::gateway) == 0) {
     return invalid_evidence("no gateway sent the question");
   }
-  if (!crypto::ed25519_verifier().verify(proofs->leaf.sender, answer_signed_bytes(id),
-                                         file.signature)) {
+  if (!crypto::verifier().verify(proofs->leaf.sender, answer_signed_bytes(id), file.signature)) {
     return invalid_evidence("the signature of the statement is not valid");
   }
   return proved_authority(genesis, question, signer->institution);
@@ -72,7 +71,7 @@ Result<void> check_answer_file(std::string_view text, const ledger::Genesis& gen
   std::set<Hash> visits;
   for (std::size_t i = 0; i < file.parts.size(); ++i) {
     const auto& part = out.parts.emplace_back(ledger::verify_evidence(
-        file.parts[i], genesis, crypto::ed25519_verifier(), contracts::fact_reader()));
+        file.parts[i], genesis, crypto::verifier(), contracts::fact_reader()));
     if (!part.ok) {
       if (i == 0 && part.verdict == ledger::Verdict::other_genesis)
         out.whole.verdict = part.verdict;
@@ -105,7 +104,7 @@ std::string part_name(const ledger::EvidenceQuestion& question) {
   return one == nullptr ? "state" : fmt::format("{}/{}", one->tx_hash.hex(), one->op_index);
 }
 
-Hash answer_id(const AnswerStatement& statement) { return crypto::sha256(encode(statement)); }
+Hash answer_id(const AnswerStatement& statement) { return crypto::digest(encode(statement)); }
 
 KeptQuestion question_for_file(const Hash& id) {
   // Nobody can guess the id, because the statement has a salted commitment.

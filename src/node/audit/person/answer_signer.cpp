@@ -245,8 +245,8 @@ Result<OperationOutcome> record_signed_answer(const ApiCall& call, const Hash& i
   const Services& services = call.services;
   contracts::RecordsList content;
   TRY(content.purpose, audit::purpose_of_person_question(services, call.member));
-  if (!crypto::ed25519_verifier().verify(services.gateway_key().public_key(),
-                                         answer_signed_bytes(id), signature)) {
+  if (!crypto::verifier().verify(services.gateway_key().public_key(), answer_signed_bytes(id),
+                                 signature)) {
     return api::bad_body(
         "this node's present key did not sign this answer; ask the question again");
   }

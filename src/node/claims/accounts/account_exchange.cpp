@@ -22,7 +22,7 @@ Commitment reference_commitment(const BankReference& reference) {
   return crypto::commit(crypto::domain::kSalted, reference.salt, as_bytes(reference.text));
 }
 
-Hash receipt_key(const contracts::AccountId& account) { return crypto::sha256(encode(account)); }
+Hash receipt_key(const contracts::AccountId& account) { return crypto::digest(encode(account)); }
 
 template <typename Content>
 Result<Bytes> seal_for_side(const Services& services, const InstitutionId& whom,

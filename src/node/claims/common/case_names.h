@@ -32,7 +32,7 @@ inline std::string_view case_name(const PayoutCase& one) {
 
 using CaseNameKey = Number<struct CaseNameKeyTag>;
 inline CaseNameKey key_of_case_name(std::string_view name) {
-  return CaseNameKey{read_big_endian(crypto::sha256(as_bytes(name)).view().first(8))};
+  return CaseNameKey{read_big_endian(crypto::digest(as_bytes(name)).view().first(8))};
 }
 
 /// ClaimIndex writes it.

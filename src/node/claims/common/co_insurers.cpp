@@ -142,7 +142,7 @@ Result<void> check_shares_approved(const Services& services, const PublicContent
                                    const ProductId& product, std::uint32_t version) {
   const auto registered = contracts::find_product(services.state(), product, version);
   if (!registered) return fail(Errc::not_found, "no such product");
-  const std::pair key(product, crypto::sha256(encode(*registered)));
+  const std::pair key(product, crypto::digest(encode(*registered)));
   if (services.store.has(kApprovedShares, key)) return ok();
   TRY(const std::vector<CoInsurer> all, co_insurers(services, contents, product, version));
   std::vector<std::string> missing;

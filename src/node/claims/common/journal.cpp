@@ -10,7 +10,7 @@ namespace baolian::node {
 namespace {
 
 Hash key_of_bank_reference(const std::string& reference) {
-  return crypto::sha256({as_bytes("reference"), as_bytes(normalized(reference))});
+  return crypto::digest({as_bytes("reference"), as_bytes(normalized(reference))});
 }
 
 }  // namespace
@@ -53,7 +53,7 @@ bool book(const LocalStore& store, const JournalEntry& entry, Changes& changes) 
 
 JournalEntry reversing(const JournalEntry& wrong, TimeMs at, const MemberId& member) {
   JournalEntry out = wrong;
-  out.id = crypto::sha256({as_bytes("reversal"), wrong.id.view()});
+  out.id = crypto::digest({as_bytes("reversal"), wrong.id.view()});
   out.at = std::max(at, wrong.at + 1);
   out.member = member;
   std::swap(out.debit, out.credit);

@@ -73,7 +73,7 @@ bool is_invoice_reported(const Services& services, const InvoiceTag& tag) {
 
 template <typename Tag>
 Tag evaluated_tag(const NumberSecret& secret, std::initializer_list<BytesView> parts = {}) {
-  return Tag::from(crypto::hmac_sha256(secret.view(), parts).view());
+  return Tag::from(crypto::hmac(secret.view(), parts).view());
 }
 
 /// Whether a report has or had this tag, or a consent names it.

@@ -18,7 +18,7 @@ std::string without_zeros(const std::string& text) {
 
 // A normalized text has no line breaks. The hash limits the length.
 std::string stay_input(const InstitutionId& hospital, std::string_view number) {
-  return crypto::sha256(as_bytes("stay\n" + hospital.hex() + "\n" + normalized(number))).hex();
+  return crypto::digest(as_bytes("stay\n" + hospital.hex() + "\n" + normalized(number))).hex();
 }
 
 /// Zeros may tell numbers without a code apart.
@@ -26,7 +26,7 @@ std::string invoice_input(std::string_view code, std::string_view number) {
   const std::string bare_code = without_zeros(normalized(code));
   const std::string bare =
       bare_code.empty() ? normalized(number) : without_zeros(normalized(number));
-  return crypto::sha256(as_bytes("invoice\n" + bare_code + "\n" + bare)).hex();
+  return crypto::digest(as_bytes("invoice\n" + bare_code + "\n" + bare)).hex();
 }
 
 }  // namespace

@@ -277,7 +277,7 @@ bool is_signed_by_bureau(const Services& services, const ClaimId& claim,
   if (!signer || !signer->has(ledger::Role::agent)) return false;
   const auto institution = contracts::find_institution(services.state(), signer->institution);
   return institution && institution->is(ledger::InstitutionKind::medical_insurance) &&
-         crypto::ed25519_verifier().verify(
+         crypto::verifier().verify(
              answer.signer,
              history_message(services.chain.chain_id(), claim, answer.is_pre_existing),
              answer.signature);

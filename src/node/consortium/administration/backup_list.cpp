@@ -104,7 +104,7 @@ Result<Hash> hash_of_keys(const ledger::RowStore& store, const std::string& keys
   TRY(Bytes keys, files::read_file(keystore_file));
   TRY(const auto rows, store.scan({Bytes{kKeyParts.number}, {}, {}}, LocalStore::kAllRows));
   for (const ledger::KeyValue& row : rows) append(keys, row.key);
-  return crypto::sha256(keys);
+  return crypto::digest(keys);
 }
 
 bool lacks_keys(const std::vector<ListedBackup>& backups, const ledger::RowStore& store,

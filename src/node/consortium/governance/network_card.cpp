@@ -65,7 +65,7 @@ Result<contracts::NodesAt> read_network_card(std::string_view text,
   if (card.chain_id != chain) {
     return fail(Errc::wrong_chain, "the network card is of another chain than the genesis");
   }
-  const crypto::Verifier& verifier = crypto::ed25519_verifier();
+  const crypto::Verifier& verifier = crypto::verifier();
   TRY(const crypto::EpochRecord epoch, ledger::follow_trail(genesis, chain, card.trail, verifier));
   TRY(ledger::check_header(card.header, chain, epoch));
   TRY(ledger::check_certified(card.header, card.certificate, chain, epoch, verifier));

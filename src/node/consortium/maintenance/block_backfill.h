@@ -36,7 +36,7 @@ class BlockBackfill {
                                        ///< doubles each time, because the line may be slow
     std::uint64_t pause_ms = 60'000;   ///< after all nodes failed, or without enough free space
     std::uint64_t free_bytes_min = std::uint64_t{2} << 30;
-    const crypto::Verifier* verifier = &crypto::ed25519_verifier();
+    const crypto::Verifier* verifier = &crypto::verifier();
   };
   /// All members outlive the exchange.
   struct Ports {

@@ -36,7 +36,7 @@ Result<std::shared_ptr<crypto::Signer>> key_of(const std::string& keystore_file,
                                                std::string_view name) {
   TRY(const crypto::Keystore keystore, crypto::Keystore::load(keystore_file, passphrase));
   TRY(const crypto::Secret* seed, keystore.require(name));
-  return std::shared_ptr<crypto::Signer>(crypto::make_ed25519_signer(*seed));
+  return std::shared_ptr<crypto::Signer>(crypto::make_signer(*seed));
 }
 
 /// Rows stay in memory until the chain is flushed.
@@ -145,10 +145,10 @@ Result<void> check_block_content(const EmergencyBlock& block, const Config& conf
     const AsOwner as_owner(config.data_directory);
     TRY(const auto chain, open_chain(config));
     TRY(check_block_time(block, *chain));
-    return execute_emergency_block(*chain, block, crypto::ed25519_verifier());
+    return execute_emergency_block(*chain, block, crypto::verifier());
   }
   const std::size_t needed = contracts::survivors_min(block.epoch);
-  if (count_signatures(block, crypto::ed25519_verifier()) >= needed) return ok();
+  if (count_signatures(block, crypto::verifier()) >= needed) return ok();
   return fail(Errc::bad_argument,
               std::to_string(needed) +
                   " survivors must sign first, with --config: only they can check the block");
@@ -263,7 +263,7 @@ Result<EmergencyBlock> make_emergency_block_on_disk(const Config& config,
     }
     TRY(const ledger::Transaction transaction,
         courier_transaction(config, *courier, *chain, plan, now));
-    TRY(out, make_emergency_block(*chain, plan, transaction, now, crypto::ed25519_verifier()));
+    TRY(out, make_emergency_block(*chain, plan, transaction, now, crypto::verifier()));
   }
   TRY(sign_emergency_block_on_disk(out, config, passphrase));
   return out;
@@ -290,7 +290,7 @@ Result<Height> install_emergency_block_on_disk(const Config& config, const Emerg
   const AsOwner as_owner(config.data_directory);
   TRY(const auto chain, open_chain(config));
   TRY(check_no_new_key_reports(config, *chain));
-  TRY(install_emergency_block(*chain, block, crypto::ed25519_verifier()));
+  TRY(install_emergency_block(*chain, block, crypto::verifier()));
   return chain->height();
 }
 

@@ -105,8 +105,7 @@ Result<Height> reindex_directory(const std::string& data_directory, const ledger
   TRY(auto scratch, ledger::open_rocksdb_store(scratch_directory));
   const ledger::Archive archive(data_directory + "/archive", ledger::chain_id_of(genesis),
                                 archive_span);
-  auto done =
-      reindex(*store, std::move(scratch), genesis, crypto::ed25519_verifier(), progress, &archive);
+  auto done = reindex(*store, std::move(scratch), genesis, crypto::verifier(), progress, &archive);
   std::filesystem::remove_all(scratch_directory, error);
   return done;
 }

@@ -87,7 +87,7 @@ VerifyNodeAnswer verify_node(const VerifyNodeOptions& options, ledger::AuditRepo
   const ledger::StateOverlay::Writes genesis_writes = contracts::genesis_writes(options.genesis);
   const ledger::BatchReader batches = batch_reader(ledger::chain_id_of(options.genesis));
   const crypto::Verifier& verifier =
-      options.verifier != nullptr ? *options.verifier : crypto::ed25519_verifier();
+      options.verifier != nullptr ? *options.verifier : crypto::verifier();
   const ledger::Archive archive(data + "/archive", ledger::chain_id_of(options.genesis),
                                 ledger::kArchiveSpan);
   const ledger::ChainAuditConfig config{options.genesis, genesis_writes,     batches,

@@ -99,7 +99,7 @@ class VaultCheck {
     Decoder decoder(wrap);
     auto decoded = decoder.value(content);
     const Commitment made = vault::record_commitment(record, content.salt, content.plaintext_hash,
-                                                     crypto::sha256(ciphertext));
+                                                     crypto::digest(ciphertext));
     crypto::wipe(content.data_key.bytes);
     crypto::wipe(content.salt.bytes);
     crypto::wipe(content.plaintext_hash.bytes);

@@ -22,7 +22,7 @@ bool keeps_register(const Services& services) {
 
 /// DeathEntry::subjects_for.
 Hash present_insurers_and_keys(const Services& services) {
-  crypto::Sha256 out;
+  crypto::Digest out;
   for (const InstitutionId& id : institutions_of_kind(services, ledger::InstitutionKind::insurer))
     out.update(id.view());
   for (const std::uint32_t day : services.pseudonyms.calendar()->between(0, UINT32_MAX))

@@ -49,7 +49,7 @@ Result<StaffTask> task_of_preview(const TableFile& file, const input::TableChoic
   const std::string options =
       fmt::format("{}\n{}\n{}\n{}", choices.columns, choices.rows, choices.sheet, choices.encoding);
   return StaffTask{.kind = "list_preview",
-                   .subject = crypto::sha256({bytes.view(), encode(preview), as_bytes(options)}),
+                   .subject = crypto::digest({bytes.view(), encode(preview), as_bytes(options)}),
                    .facts = facts_of_preview(preview, /*with_particulars=*/false)};
 }
 

@@ -105,7 +105,7 @@ void PremiumCollector::on_event(const ledger::Event& event, const ledger::Operat
 /// For policies that no enrolment's errand has.
 void PremiumCollector::request_debits(const BureauErrand& errand) {
   const LeafNumber name{
-      read_big_endian(crypto::sha256(encode(errand)).view().first(sizeof(LeafNumber)))};
+      read_big_endian(crypto::digest(encode(errand)).view().first(sizeof(LeafNumber)))};
   services_.store.put(kBureauErrands, {Height{}, name}, errand);
   requests_.enqueue({Height{}, name});
 }

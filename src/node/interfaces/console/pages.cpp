@@ -53,7 +53,7 @@ Result<ConsolePages> ConsolePages::load(std::string directory) {
     File& file = out.files_[path_of_page(name)];
     file.type = type_of_page(name);
     file.bytes = as_text(bytes);
-    file.etag = "W/\"" + crypto::sha256(bytes).hex().substr(0, 32) + '"';  // weak: both codings
+    file.etag = "W/\"" + crypto::digest(bytes).hex().substr(0, 32) + '"';  // weak: both codings
     if (!has(name + ".gz")) continue;
     TRY(const Bytes gzip, files::read_file(directory + "/" + name + ".gz"));
     file.gzip = as_text(gzip);

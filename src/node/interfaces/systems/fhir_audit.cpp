@@ -59,7 +59,7 @@ json audit_entity(json what, const char* type, const char* role) {
 /// The place on the chain, so a repository can tell what it has. The staff log has no such place.
 std::string audit_event_id(json access) {
   access.erase("corrected");
-  if (access.at("height").is_null()) return crypto::sha256(as_bytes(access.dump())).hex();
+  if (access.at("height").is_null()) return crypto::digest(as_bytes(access.dump())).hex();
   return access.at("height").dump() + "." + access.at("leaf").dump();
 }
 
@@ -132,7 +132,7 @@ Result<json> reported_event(const Services& services, const json& row, const jso
     name += row.at(part).dump();
   return json{
       {"resourceType", "AuditEvent"},
-      {"id", audit_event_id(row) + "." + crypto::sha256(as_bytes(name)).hex().substr(0, 16)},
+      {"id", audit_event_id(row) + "." + crypto::digest(as_bytes(name)).hex().substr(0, 16)},
       {"type", coding(kDicom, kind == "copied" ? kExportEvent : kPatientRecordEvent)},
       {"action", kind == "changed"  ? "U"
                  : kind == "listed" ? "E"

@@ -38,7 +38,7 @@ Result<void> Tokens::erase_restored() {
 
 Result<std::string> Tokens::add(const TokenId& id, KeptToken token) {
   std::string text = std::string(kTokenPrefix) + id.hex() + "_" + crypto::random_id<Hash>().hex();
-  token.hash = crypto::sha256(as_bytes(text));
+  token.hash = crypto::digest(as_bytes(text));
   token.created = services_.clock();
   const std::lock_guard lock(mutex_);
   if (services_.store.has(kTokens, id)) {
@@ -89,7 +89,7 @@ Result<PublicKey> Tokens::admit(std::string_view text, const net::HttpRequest& r
   const Error unknown = token_refusal("is unknown to this node");
   if (!token) return unknown;
   // The time of comparing hashes tells nothing about the secret.
-  const bool is_right = token->hash == crypto::sha256(as_bytes(text));
+  const bool is_right = token->hash == crypto::digest(as_bytes(text));
   const auto member = member_by_id(services_.state(), services_.self, token->member);
   if (is_right && !member) return token_refusal("is of a member that this node does not know yet");
   const auto allowed = is_right ? check_limits(*token, request, route) : Result<void>(unknown);

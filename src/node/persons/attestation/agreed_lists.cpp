@@ -18,8 +18,8 @@ constexpr std::string_view kListSuffix = ".agreed";
 using PersonMark = FixedBytes<struct PersonMarkTag, 16>;
 
 PersonMark mark_of(const Hash& key, const contracts::SubjectId& subject) {
-  const Hash hash = crypto::hmac_sha256(
-      key.view(), {as_bytes("person"), subject.audience.view(), subject.value.view()});
+  const Hash hash =
+      crypto::hmac(key.view(), {as_bytes("person"), subject.audience.view(), subject.value.view()});
   return PersonMark::from(hash.view().first(PersonMark::kSize));
 }
 
@@ -27,7 +27,7 @@ PersonMark mark_of(const Hash& key, const contracts::SubjectId& subject) {
 Hash digest_of(const Hash& key, AgreedListHead head, BytesView marks) {
   head.taken_at = {};
   head.officer = {};
-  return crypto::hmac_sha256(key.view(), {as_bytes("part"), encode(head), marks});
+  return crypto::hmac(key.view(), {as_bytes("part"), encode(head), marks});
 }
 
 Error damaged_list(const std::string& path) {
@@ -91,7 +91,7 @@ class AgreedLists::Part {
     constexpr std::size_t kLength = sizeof(std::uint32_t);
     if (size_ < kLength + Hash::kSize) return false;
     const BytesView sealed(data_, size_ - Hash::kSize);
-    const Hash seal = crypto::hmac_sha256(key.view(), {as_bytes("file"), sealed});
+    const Hash seal = crypto::hmac(key.view(), {as_bytes("file"), sealed});
     if (std::memcmp(seal.bytes.data(), data_ + sealed.size(), Hash::kSize) != 0) return false;
     std::uint32_t head_size = 0;
     if (!Decoder(sealed).integer(head_size) || head_size > sealed.size() - kLength) return false;
@@ -146,7 +146,7 @@ Result<std::size_t> AgreedLists::add(AgreedListHead head,
   Encoder(file).integer(static_cast<std::uint32_t>(encoded.size()));
   append(file, encoded);
   append(file, persons);
-  append(file, crypto::hmac_sha256(key_.view(), {as_bytes("file"), file}).view());
+  append(file, crypto::hmac(key_.view(), {as_bytes("file"), file}).view());
   const std::string name = digest_of(key_, head, persons).hex();
   const auto created = files::create_file(directory_ + "/" + name + std::string(kListSuffix), file);
   if (!created && created.error().code != Errc::already_exists) return created.error();

@@ -214,7 +214,7 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
     scope.grantee = beneficiary_of_key(own->subject, from, services_.self);
     const Bytes key = own->key ? to_bytes(own->key->view()) : Bytes{};
     line = {AttestedAct::register_key, own->subject, Giver::self, scope, own->evidence, ConsentId{},
-            crypto::sha256(key)};
+            crypto::digest(key)};
   } else {
     TRY(const PersonRequest request, request_in(operation, services_.state()));
     return check_request(from, request, forms);

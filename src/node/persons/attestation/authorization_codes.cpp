@@ -92,7 +92,7 @@ AuthorizationCodes::AuthorizationCodes(const LocalStore& store, const vault::Sto
     : store_(store), key_(key.hash_key(vault::HashKey::authorization_codes)) {}
 
 Hash AuthorizationCodes::key_of(std::string_view what, BytesView bytes) const {
-  return crypto::hmac_sha256(key_.view(), {as_bytes(what), as_bytes("/"), bytes});
+  return crypto::hmac(key_.view(), {as_bytes(what), as_bytes("/"), bytes});
 }
 
 std::string AuthorizationCodes::give_out(std::uint32_t attestor,

@@ -42,7 +42,7 @@ Result<void> EnrolledPersons::keep(ShownForms forms) const {
   if (forms.forms.empty()) return ok();
   for (ShownForm& form : forms.forms) form.code.clear();
   Bytes plain = encode(forms);
-  const std::string name = crypto::sha256(plain).hex();
+  const std::string name = crypto::digest(plain).hex();
   auto kept = waiting_.put(name, plain);
   crypto::wipe(plain);
   if (kept) files_.enqueue(name);

@@ -53,7 +53,7 @@ void KeyNotices::expect(const contracts::ConsentRegisterKey& content, const std:
                   notice_places(service_counters(services_, services_.self, InstitutionId{})))};
   Bytes both = encode(content.subject);
   append(both, content.key->view());
-  const Hash id = crypto::sha256(both);
+  const Hash id = crypto::digest(both);
   {
     const MutexLock lock(mutex_);
     // The signature is made a moment later, so it also ends later.

@@ -22,11 +22,11 @@ Error refused(AttestationState state) {
 /// review of the claim is another request. A person withdraws from a recipient, so one code ends
 /// all consents to it.
 Hash use_of(const PersonRequest& request) {
-  if (request.act == AttestedAct::revoke) return crypto::sha256(request.affected.view());
+  if (request.act == AttestedAct::revoke) return crypto::digest(request.affected.view());
   if (request.earlier == 0) return request.about;
   Bytes both = to_bytes(request.about.view());
   append_big_endian(both, request.earlier, sizeof request.earlier);
-  return crypto::sha256(both);
+  return crypto::digest(both);
 }
 
 }  // namespace
@@ -58,11 +58,11 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
                                "this key does not sign for this person "
                                "here; ask at the counter that registered it");
   const ledger::Cosignature& signature = shown.cosignature;
-  const bool is_valid =
-      signature.capacity == ledger::Capacity::person && services_.clock() <= signature.not_after &&
-      services_.state().read(contracts::keys::person_key_used(signature.key)) &&
-      ledger::check_cosignature(operation, signature, from, services_.chain.chain_id(),
-                                crypto::ed25519_verifier());
+  const bool is_valid = signature.capacity == ledger::Capacity::person &&
+                        services_.clock() <= signature.not_after &&
+                        services_.state().read(contracts::keys::person_key_used(signature.key)) &&
+                        ledger::check_cosignature(operation, signature, from,
+                                                  services_.chain.chain_id(), crypto::verifier());
   std::optional<std::string> number =
       shown.person.empty() ? person_of(signature.key) : shown.person;
   if (!number) number = services_.pseudonyms.remembered(act.subject);
@@ -88,7 +88,7 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
   TRY(check_not_stopped(key->key));
   TRY(count_signature(from));
   if (is_consent) remember_consent(act.subject, *number);
-  services_.store.put(kPersonSignatures, {act.evidence, crypto::sha256(encode(signature))},
+  services_.store.put(kPersonSignatures, {act.evidence, crypto::digest(encode(signature))},
                       {{}, *number, signature});
   return ok();
 }

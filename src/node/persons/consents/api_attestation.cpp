@@ -102,7 +102,7 @@ Result<v1::IssueOneTimeCode::Out> issue_code(AttestationClient& client, const Ap
   if (authorization.act == AttestedAct::register_key) {
     TRY(Roles({Role::data_officer}).require(call.member));
     if (!in.key) return api::bad_body("'key' must be a text");
-    authorization.used_for = crypto::sha256(in.key->view());
+    authorization.used_for = crypto::digest(in.key->view());
   }
   authorization.officer = call.member.member.id;
   TRY(api::log_action(services, call.member, "consent authorize", person->number,

@@ -88,7 +88,7 @@ Result<LetterAnswer> LetterCounter::hand_over(const LetterVisit& visit) {
   visit.chosen(letter.number);
   question.number = letter.number;
   question.receipt =
-      LetterReceipt{crypto::sha256(as_bytes(letter.text)), visit.member.member.id, visit.form};
+      LetterReceipt{crypto::digest(as_bytes(letter.text)), visit.member.member.id, visit.form};
   TRY(const LetterAnswer recorded, ask(claim->insurer(), question));
   letter.height = recorded.height;
   return letter;
@@ -105,7 +105,7 @@ Result<LetterAnswer> LetterCounter::hand_over_own(const LetterVisit& visit) {
   if (!visit.member.has(ledger::Role::claims_adjuster)) reader.record = visit.record;
   TRY(LetterAnswer letter, letters_.open(visit.claim, visit.number, visit.language, reader));
   visit.chosen(letter.number);
-  const LetterReceipt receipt{crypto::sha256(as_bytes(letter.text)), visit.member.member.id,
+  const LetterReceipt receipt{crypto::digest(as_bytes(letter.text)), visit.member.member.id,
                               visit.form};
   TRY(letter.height,
       letters_.give({visit.claim, letter.number, visit.language, receipt, services_.self}));

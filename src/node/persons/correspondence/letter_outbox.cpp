@@ -315,7 +315,7 @@ Result<Height> LetterOutbox::give(const LetterGiven& given) {
   TRY(const ClaimState claim, claim_here(services_, given.claim));
   TRY(check_letter_stands(services_, given.claim, claim, given.number));
   TRY(Letter letter, letter_of(given.claim, given.number));
-  if (crypto::sha256(as_bytes(letter.text(given.language))) != given.receipt.text) {
+  if (crypto::digest(as_bytes(letter.text(given.language))) != given.receipt.text) {
     return fail(Errc::request_conflict, "the letter has changed meanwhile; ask for it again");
   }
   Handover handover;

@@ -34,7 +34,7 @@ Result<bool> rows_of_notice_file(const LocalStore& store, const std::string& nam
   digits.resize(2 * Hash::kSize, '0');
   const auto before = Hash::from_hex_text(digits);
   if (!before) return false;
-  rows.put(kUnfetchedNotices, crypto::sha256(as_bytes(name)), name + "\n" + text);
+  rows.put(kUnfetchedNotices, crypto::digest(as_bytes(name)), name + "\n" + text);
   if (!name.ends_with("-erasure")) return true;
   TRY(const auto receipts, store.scan(kNoticeReceipts, *before, 1));
   for (const auto& row : receipts) {

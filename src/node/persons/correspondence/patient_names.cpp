@@ -16,7 +16,7 @@ namespace baolian::node {
 namespace {
 
 Salt hidden_spelling(const Services& services, std::string_view text) {
-  const Hash hash = crypto::sha256(as_bytes(text));
+  const Hash hash = crypto::digest(as_bytes(text));
   return services.keys.salt_of("patient-name",
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }

@@ -19,8 +19,7 @@ std::optional<KeyName> access_key(const KeyCalendar& calendar, const Institution
 }
 
 Pseudonym access_pseudonym(const NumberSecret& secret, std::uint32_t day) {
-  return Pseudonym::from(
-      crypto::hmac_sha256(secret.view(), {as_bytes("access"), encode(day)}).view());
+  return Pseudonym::from(crypto::hmac(secret.view(), {as_bytes("access"), encode(day)}).view());
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ Result<bool> is_share_of(std::size_t place, const GroupElement& share, const Gro
 }  // namespace
 
 Bytes SignedAnswer::message(const ChainId& chain, const BlindQuestion& question) const {
-  crypto::Sha256 hash;
+  crypto::Digest hash;
   hash.update(chain.view()).update(encode(question)).update(evaluator.view());
   for (const EvaluatedPart& one : parts) hash.update(encode(one));
   Bytes out = to_bytes("baolian evaluation 1");

@@ -56,7 +56,7 @@ void put_counts(const Services& services, const std::pair<CivilDay, InstitutionI
 
 EvaluatorRefusal Evaluator::count(const InstitutionId& from, const BlindQuestion& question) {
   constexpr std::size_t kCountedMax = 256;
-  const Hash hash = crypto::sha256(encode(question));
+  const Hash hash = crypto::digest(encode(question));
   const std::pair key{CivilDay{services_.pseudonyms.today()}, from};
   const bool may = is_allowed(services_, from, question);
   const MutexLock lock(mutex_);

@@ -35,7 +35,7 @@ void publish(const Services& services, const contracts::MembershipPseudonymKeys&
   const auto is_applied = [](const ledger::Receipt& receipt) {
     return receipt.status == ledger::ReceiptStatus::applied;
   };
-  submit_once(services, {"pseudonym keys", crypto::sha256(encode(content)), is_applied}, content);
+  submit_once(services, {"pseudonym keys", crypto::digest(encode(content)), is_applied}, content);
 }
 
 }  // namespace
@@ -61,7 +61,7 @@ void KeyParts::keep(const KeyPartRequest& name, const GroupElement& check,
                     const KeyPart& part) const {
   Changes changes;
   changes.put(kKeyParts, check, part);
-  changes.put(kDraftParts, crypto::sha256(encode(name)), check);
+  changes.put(kDraftParts, crypto::digest(encode(name)), check);
   services_.store.commit(std::move(changes));
 }
 
@@ -75,7 +75,7 @@ std::optional<GroupElement> KeyParts::held(const KeyCalendar& calendar,
     return kept && kept->part == name.part ? std::optional(published) : std::nullopt;
   }
   const MutexLock lock(mutex_);
-  const auto draft = or_throw(services_.store.get(kDraftParts, crypto::sha256(encode(name))));
+  const auto draft = or_throw(services_.store.get(kDraftParts, crypto::digest(encode(name))));
   if (draft || calendar.evaluators.places[name.part] != services_.self) return draft;
   const KeyPart part{{}, crypto::new_blinding(), name.part};
   const GroupElement check = *crypto::oprf::public_key(part.scalar);

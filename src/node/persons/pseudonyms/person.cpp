@@ -15,12 +15,11 @@ constexpr std::uint32_t kDaysBeforeFounding = 512;
 constexpr std::uint32_t kDaysAhead = 31;
 
 SubjectId lasting_of(const KeyName& key, const NumberSecret& secret) {
-  return {key.audience,
-          Pseudonym::from(crypto::hmac_sha256(secret.view(), {as_bytes("subject")}).view())};
+  return {key.audience, Pseudonym::from(crypto::hmac(secret.view(), {as_bytes("subject")}).view())};
 }
 
 SubjectId visit_of(const NumberSecret& secret, std::uint32_t day) {
-  const Hash value = crypto::hmac_sha256(secret.view(), {as_bytes("visit"), encode(day)});
+  const Hash value = crypto::hmac(secret.view(), {as_bytes("visit"), encode(day)});
   return {kCare, Pseudonym::from(value.view())};
 }
 
@@ -103,7 +102,7 @@ Result<std::vector<DayTag>> Person::day_tags(std::uint32_t first_day,
   for (const std::uint32_t day : vault::tagged_days(first_day, last_day)) {
     TRY(const auto secret, secret_of(*this, kCare, day));
     if (secret) {
-      const Hash tag = crypto::hmac_sha256(secret->view(), {as_bytes("day"), encode(day)});
+      const Hash tag = crypto::hmac(secret->view(), {as_bytes("day"), encode(day)});
       tags.insert(DayTag::from(tag.view()));
     } else if (old_keys->can_tag()) {
       tags.insert(old_keys->day_tag(number, day));

@@ -48,7 +48,7 @@ bool is_signed_within(const Services& services, const BlindQuestion& question,
   const TimeMs end = signer->member.valid_to;
   const bool has_just_ended = end <= now && now.value - end.value < after_end_ms;
   return signer->has(ledger::Role::agent) && (signer->is_valid_at(now) || has_just_ended) &&
-         crypto::ed25519_verifier().verify(
+         crypto::verifier().verify(
              answer.signer, answer.message(services.chain.chain_id(), question), answer.signature);
 }
 
@@ -349,7 +349,7 @@ Result<std::vector<Evaluation>> Pseudonyms::evaluations(const std::set<std::stri
   constexpr std::size_t kRecentMax = 32;  // more than the API's threads for writes
   if (keys.empty()) return std::vector<Evaluation>();
   if (!std::ranges::all_of(numbers, is_number)) return no_number();
-  crypto::Sha256 hash;
+  crypto::Digest hash;
   hash.update(encode(calendar()->evaluators));
   for (const KeyName& key : keys) hash.update(encode(key));
   for (const std::string& number : numbers) hash.update(as_bytes(number)).update(as_bytes("\n"));

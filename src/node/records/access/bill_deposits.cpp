@@ -184,7 +184,7 @@ Result<ledger::Cosignature> BillDeposits::accept(const GrantId& id, const Missin
                                                  BytesView bytes) {
   TRY(const vault::Delivery delivery, decode<vault::Delivery>(bytes));
   const bool is_released = vault::delivery_hash(delivery.sealed_wrap) == missing.grant.wrap_hash &&
-                           crypto::sha256(delivery.ciphertext) == missing.grant.ciphertext_hash;
+                           crypto::digest(delivery.ciphertext) == missing.grant.ciphertext_hash;
   if (!is_released) return fail(Errc::bad_commitment, "these are not the bytes that were released");
   if (kept_bytes(missing.grant.custodian) + bytes.size() > kKeptBytesMax) {
     return fail(Errc::busy, "this node keeps 1 GiB of that hospital's bills already");
@@ -240,7 +240,7 @@ void BillDeposits::on_answer(const InstitutionId& from, const DepositAnswer& rep
   ledger::Operation signed_one = contracts::make_operation(content, RequestId{});
   // An invalid signature would make the whole transaction invalid.
   if (!ledger::check_cosignature(signed_one, *reply.cosignature, services_.self,
-                                 services_.chain.chain_id(), crypto::ed25519_verifier())) {
+                                 services_.chain.chain_id(), crypto::verifier())) {
     return;
   }
   // No retry here: the keeper answers again when the custodian sends the parts again.

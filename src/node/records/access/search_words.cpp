@@ -18,7 +18,7 @@ std::string payout_word(std::uint64_t amount) { return "payout " + std::to_strin
 std::string stay_word(std::string_view number) { return "stay " + normalized(number); }
 
 Salt hidden_word(const Services& services, const std::string& word) {
-  const Hash hash = crypto::sha256(as_bytes(word));
+  const Hash hash = crypto::digest(as_bytes(word));
   return services.keys.salt_of("search", RequestId::from(hash.view().first(RequestId::kSize)));
 }
 

@@ -32,7 +32,7 @@ constexpr const char* kBadSyslogMessage = "access_syslog, a message of the last 
 /// An AuditSourceID can be any text. The hash keeps different ones apart.
 std::string system_of_source(std::string source) {
   if (contracts::is_system_name(source)) return source;
-  const std::string hash = crypto::sha256(as_bytes(source)).hex().substr(0, 6);
+  const std::string hash = crypto::digest(as_bytes(source)).hex().substr(0, 6);
   std::erase_if(source, [](char c) { return !contracts::is_system_name({&c, 1}); });
   return (source.empty() ? "syslog" : source.substr(0, 25)) + "-" + hash;
 }

@@ -31,7 +31,7 @@ Result<void> erase_old_rows(const LocalStore& store, const Table<Key, Value>& ta
 }  // namespace
 
 SystemId system_id(std::string_view name) {
-  return SystemId::from(crypto::sha256(as_bytes(name)).view().first(SystemId::kSize));
+  return SystemId::from(crypto::digest(as_bytes(name)).view().first(SystemId::kSize));
 }
 
 void give_up(KeptSystem& system, const LogPartKey& key, const LogPart& part, Changes& changes) {
@@ -49,7 +49,7 @@ KeptLogs::KeptLogs(const Services& services, std::function<void()> on_lines)
       key_(services.keys.salt_of("access-logs", {})) {}
 
 LogMark KeptLogs::mark_of(std::string_view kind, BytesView of) const {
-  const Hash hash = crypto::hmac_sha256(key_.view(), {as_bytes(kind), as_bytes("\n"), of});
+  const Hash hash = crypto::hmac(key_.view(), {as_bytes(kind), as_bytes("\n"), of});
   return LogMark::from(hash.view().first(LogMark::kSize));
 }
 
@@ -188,7 +188,7 @@ void KeptLogs::place(System& system, const LogPart& part, TimeMs now, Changes& c
       changes.put(kLogMarks, {day_start(hour), mark_of("#person", as_bytes(one.person))}, {});
     }
     if (system.rows.size() < contracts::kReportRowsMax) {
-      system.rows.insert(crypto::sha256(
+      system.rows.insert(crypto::digest(
           {encode(hour), one.reader.view(), encode(one.kind), as_bytes(one.person)}));
     }
   }

@@ -19,7 +19,7 @@ constexpr Call<MisreportedRequest, MisreportedReply> kMisreportedCall{
 LogMark row_mark(const contracts::ReportedAccess& row, TimeMs hour, const ReportPlace& place,
                  bool is_partial) {
   const Hash hash =
-      crypto::sha256({row.person.view(), row.reader.view(), encode(row.kind), encode(hour),
+      crypto::digest({row.person.view(), row.reader.view(), encode(row.kind), encode(hour),
                       encode(place.number), encode(is_partial), as_bytes(place.system)});
   return LogMark::from(hash.view().first(LogMark::kSize));
 }

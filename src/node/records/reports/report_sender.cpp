@@ -64,7 +64,7 @@ Result<ReportSender::Round> ReportSender::read_round(std::span<const LogPartKey>
     out.day = day;
     out.parts.push_back(key);
     for (const std::string& line : part->lines)
-      append(out.line_hashes, crypto::sha256(as_bytes(line)).view());
+      append(out.line_hashes, crypto::digest(as_bytes(line)).view());
     for (const KeptAccess& one : part->accesses) {
       out.accesses.push_back({one.time, one.person, std::string(as_text(one.reader.view())),
                               one.is_program, one.kind});

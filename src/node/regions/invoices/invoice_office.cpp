@@ -32,7 +32,7 @@ constexpr std::uint64_t kIncompleteKeptMs = 30 * kSubmissionDayMs;
 
 /// It stays when a clerk corrects the invoice's number. No region has this code.
 std::string submission_stay_number(const Hash& id) {
-  return claims::relayed_stay_number("000000", Salt::from(crypto::sha256(id.view()).view()));
+  return claims::relayed_stay_number("000000", Salt::from(crypto::digest(id.view()).view()));
 }
 
 UnfiledEncounter stay_of_submission(const Submission& row) {

@@ -57,8 +57,8 @@ Result<InvoiceSender::Submitted> InvoiceSender::submit(const InstitutionId& offi
   const auto hidden = [&](const Hash& value) {
     return Hash::from(services_.keys.keyed_hash("submission", value.view()).view());
   };
-  const auto locked = locks_.lock({crypto::sha256(as_bytes(person))});
-  Hash id = hidden(crypto::sha256({bytes, as_bytes(person)}));
+  const auto locked = locks_.lock({crypto::digest(as_bytes(person))});
+  Hash id = hidden(crypto::digest({bytes, as_bytes(person)}));
   for (;; id = hidden(id)) {
     TRY(auto earlier, services_.store.get(kSubmissions, id));
     if (!earlier) break;

@@ -32,7 +32,7 @@ Result<std::optional<Answer>> DailyLimits::count(const Counted& message, std::ui
       message.kind == MessageKind::cover || message.kind == MessageKind::preview;
   const bool is_account = message.kind == MessageKind::account;
   const auto key_of = [&](const Salt& whose) {
-    const Hash hash = crypto::sha256({whose.view(), as_bytes(is_bill ? "bills" : "questions")});
+    const Hash hash = crypto::digest({whose.view(), as_bytes(is_bill ? "bills" : "questions")});
     return Key{CivilDay{today}, Salt::from(hash.view())};
   };
   const MutexLock lock(mutex_);

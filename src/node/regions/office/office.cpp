@@ -25,7 +25,7 @@ static_assert(OfficeLimits::kVerifyingMax + OfficeLimits::kWorkingMax < OpenRout
 /// The directories of all regions name this key, so it must outlast renewals and restores.
 std::unique_ptr<crypto::Signer> answer_key_of(const Services& services) {
   Salt seed = services.keys.keyed_hash("office answer key", services.chain.chain_id().view());
-  auto out = crypto::make_ed25519_signer(crypto::Secret::copy_of(seed.view()));
+  auto out = crypto::make_signer(crypto::Secret::copy_of(seed.view()));
   crypto::wipe(seed.bytes);
   return out;
 }
@@ -126,7 +126,7 @@ std::optional<net::HttpResponse> Office::State::check_header(net::HttpRequest& r
 }
 
 Result<Office::State::KnownGenesis> Office::State::read_genesis(const std::string& file) {
-  const Hash hash = crypto::sha256(as_bytes(file));
+  const Hash hash = crypto::digest(as_bytes(file));
   {
     const MutexLock lock(mutex);
     for (const auto& [chain, one] : known) {
@@ -151,7 +151,7 @@ Result<AdmittedMessage> Office::State::verify(std::string_view body, const Direc
   TRY(check_sending_chain(genesis, services.genesis));
   TRY(check_names_export(sent.request.evidence));
   const ledger::Verification checked = ledger::verify_evidence(
-      sent.request.evidence, genesis, crypto::ed25519_verifier(), contracts::fact_reader());
+      sent.request.evidence, genesis, crypto::verifier(), contracts::fact_reader());
   if (!checked.ok) {
     return ledger::invalid_evidence("the evidence does not verify: " + checked.steps.back().detail);
   }

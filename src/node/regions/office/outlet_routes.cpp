@@ -115,7 +115,7 @@ struct OutletGate {
       if (asked.counts_as) TRY(count(*asked.counts_as, call, *outlet, request));
       if (asked.recorded_as != nullptr) {
         TRY(call.node.monitor.expect_blocks());
-        const Hash content = crypto::sha256({as_bytes(call.http.target), as_bytes(call.http.body)});
+        const Hash content = crypto::digest({as_bytes(call.http.target), as_bytes(call.http.body)});
         TRY(services.access.record_question(call.member, asked.recorded_as, content.hex()));
       }
       return handler(scoped);

@@ -54,7 +54,7 @@ const char* lack_of(const Message& one) {
 }
 
 Hash answer_digest(const SignedAnswer& answer, const ChainId& home) {
-  return crypto::sha256({as_bytes("baolian region answer"), home.view(), answer.commitment.view(),
+  return crypto::digest({as_bytes("baolian region answer"), home.view(), answer.commitment.view(),
                          as_bytes(answer.answer)});
 }
 
@@ -180,8 +180,8 @@ Result<Answer> read_response(const net::HttpResponse& response, const Region& ho
   if (response.status != 200) return unsigned_refusal(response);
   TRY(const auto sent, read_json_form<SignedAnswer>(response.body, flat_bounds(kAnswerBytesMax)));
   if (!home.office || sent.commitment != commitment ||
-      !crypto::ed25519_verifier().verify(
-          home.office->key, answer_digest(sent, home.chain_id).view(), sent.signature)) {
+      !crypto::verifier().verify(home.office->key, answer_digest(sent, home.chain_id).view(),
+                                 sent.signature)) {
     return fail(Errc::bad_signature, "the answer lacks the signature of the office of " +
                                          home.name + "; ask the bureau to check its directory");
   }

@@ -52,7 +52,7 @@ Result<ProvedMessage> prove_message(const Request& request, const ledger::Eviden
   if (operation->stay != exported_stay(message)) {
     return ledger::invalid_evidence("the message names another stay or version than its export");
   }
-  return ProvedMessage{std::move(message), *operation, crypto::sha256(encode(proofs->leaf)),
+  return ProvedMessage{std::move(message), *operation, crypto::digest(encode(proofs->leaf)),
                        evidence.header.height, evidence.header.timestamp};
 }
 

@@ -270,7 +270,7 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
       transactions_(transactions),
       recovered_at_(recovered_at),
       authenticator_(
-          services.chain.chain_id(), crypto::ed25519_verifier(),
+          services.chain.chain_id(), crypto::verifier(),
           {.server = certificate_fingerprint,
            .started = services.clock(),
            .may_ask =
@@ -659,7 +659,7 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, Job& job) {
   call.bind = [&](const RequestId& id, const Hash& asked) -> Result<void> {
     TRY(accept_work(route, call, id));
     const Hash keyed =
-        crypto::hmac_sha256(services_.keys.salt_of("request-content", id).view(), {asked.view()});
+        crypto::hmac(services_.keys.salt_of("request-content", id).view(), {asked.view()});
     const auto content = RequestContent::from(keyed.view().first(RequestContent::kSize));
     if (call.is_signed_by_person) {
       services_.submitter.begin_signed_request(id, content);

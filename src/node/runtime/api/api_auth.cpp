@@ -14,7 +14,7 @@ constexpr std::string_view kScheme = "Baolian ";
 
 Error refuse(std::string why) { return fail(Errc::not_authorized, std::move(why)); }
 
-Hash request_hash(const ApiRequest& request) { return crypto::sha256(encode(request)); }
+Hash request_hash(const ApiRequest& request) { return crypto::digest(encode(request)); }
 
 /// The value of `name=` in a comma-separated list.
 std::optional<std::string_view> part(std::string_view list, std::string_view name) {
@@ -79,7 +79,7 @@ std::string sign_api_request(std::string_view method, std::string_view target,
                              const crypto::Signer& signer, const Hash& server) {
   const ApiRequest request{std::string(method),
                            std::string(target),
-                           crypto::sha256(as_bytes(body)),
+                           crypto::digest(as_bytes(body)),
                            now,
                            crypto::random_id<ApiNonce>(),
                            server};
@@ -134,7 +134,7 @@ Result<PublicKey> ApiAuthenticator::check(std::string_view authorization, std::s
   if (method.size() > 16 || target.size() > 4096) return refuse("the request line is too long");
   TRY(const Header header, current_header(authorization, admission ? admission->at : now));
   if (admission == nullptr || admission->key != header.key) TRY(check_key(header.key));
-  const ApiRequest request{std::string(method), std::string(target), crypto::sha256(as_bytes(body)),
+  const ApiRequest request{std::string(method), std::string(target), crypto::digest(as_bytes(body)),
                            header.time,         header.nonce,        options_.server};
   if (!verifier_.verify_object(header.key, crypto::ObjectType::api_request, chain_, Epoch{},
                                request_hash(request), header.signature)) {

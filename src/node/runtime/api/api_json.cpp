@@ -65,12 +65,12 @@ class RepeatedMember {
   std::optional<std::string> found_;
 };
 
-void add_text(crypto::Sha256& hash, std::string_view text) {
+void add_text(crypto::Digest& hash, std::string_view text) {
   hash.update(as_bytes(std::to_string(text.size()) + ":")).update(as_bytes(text));
 }
 
 /// Hashes type and length before each value, so that only equal bodies give the same bytes.
-void add_value(crypto::Sha256& hash, const json& value) {
+void add_value(crypto::Digest& hash, const json& value) {
   if (value.is_string()) {
     hash.update(as_bytes("\""));
     return add_text(hash, value.get_ref<const std::string&>());
@@ -115,7 +115,7 @@ Result<json> body_object(const net::HttpRequest& request) {
 }
 
 Hash asked_content(const net::HttpRequest& request, const json& body) {
-  crypto::Sha256 hash;
+  crypto::Digest hash;
   add_text(hash, request.method);
   add_text(hash, request.path);
   for (const auto& member : body.items()) {

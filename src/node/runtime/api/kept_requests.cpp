@@ -40,7 +40,7 @@ constexpr Table<TimeOfRequest, Mark> kRequestsByTime{182, "requests_by_time",
                                                      TableClass::transient};
 
 Salt keyed_hash_of(const Services& services, std::string_view purpose, const std::string& text) {
-  const Hash hash = crypto::sha256(as_bytes(text));
+  const Hash hash = crypto::digest(as_bytes(text));
   return services.keys.salt_of(purpose, RequestId::from(hash.view().first(RequestId::kSize)));
 }
 

@@ -66,7 +66,7 @@ Result<void> check_node(const ledger::Institution& institution, const PublicKey&
 Result<NodeKeys> NodeKeys::load(const crypto::Keystore& keystore) {
   NodeKeys out;
   TRY(const crypto::Secret* consensus, seed_of(keystore, key_name::kConsensus));
-  out.consensus_ = crypto::make_ed25519_signer(*consensus);
+  out.consensus_ = crypto::make_signer(*consensus);
   TRY(const crypto::Secret* tls, seed_of(keystore, key_name::kTls));
   out.tls_seed_ = tls->clone();
   TRY(const crypto::Secret* encryption, seed_of(keystore, key_name::kVaultEncryption));
@@ -81,7 +81,7 @@ Result<NodeKeys> NodeKeys::load(const crypto::Keystore& keystore) {
   for (const RoleEntry& entry : kRoleEntries) {
     if (entry.role == ledger::Role::attestor && keystore.find(entry.name) == nullptr) continue;
     TRY(const crypto::Secret* seed, seed_of(keystore, entry.name));
-    out.members_.emplace(std::string(entry.name), crypto::make_ed25519_signer(*seed));
+    out.members_.emplace(std::string(entry.name), crypto::make_signer(*seed));
   }
   TRY(out.storage_, vault::StorageKeys::load(keystore));
   return out;
@@ -134,7 +134,7 @@ Salt NodeKeys::salt_of(std::string_view purpose, const RequestId& request) const
 
 Salt NodeKeys::keyed_hash(std::string_view purpose, BytesView data) const {
   const Hash subkey = storage_.hash_key(vault::HashKey::salts);
-  const Hash salt = crypto::hmac_sha256(subkey.view(), {as_bytes(purpose), as_bytes("/"), data});
+  const Hash salt = crypto::hmac(subkey.view(), {as_bytes(purpose), as_bytes("/"), data});
   return Salt::from(salt.view());
 }
 

@@ -29,14 +29,14 @@ Result<void> check_outlet_card(const OutletCard& card) {
 }
 
 MemberId outlet_member_id(const PublicKey& key) {
-  return MemberId::from(crypto::sha256({as_bytes("outlet"), key.view()}).view());
+  return MemberId::from(crypto::digest({as_bytes("outlet"), key.view()}).view());
 }
 
 ledger::Member outlet_member(const OutletCard& card, const MemberId& responsible) {
   constexpr TimeMs kNoEnd{253'402'300'799'000};  // 9999-12-31
   return {.id = outlet_member_id(card.key),
           .kind = ledger::MemberKind::system,
-          .signing_key = crypto::make_ed25519_signer(crypto::new_seed())->public_key(),
+          .signing_key = crypto::make_signer(crypto::new_seed())->public_key(),
           .encryption_key = crypto::make_encryption_key_pair(crypto::new_seed()).public_key,
           .roles = {ledger::Role::gateway},
           .valid_from = {},

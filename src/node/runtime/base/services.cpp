@@ -55,7 +55,7 @@ const ledger::Member* program_of_node(const ledger::Institution& institution,
 
 vault::TrustRoot trust_root(const ledger::Chain& chain) {
   return {chain.chain_id(), [&chain](Epoch epoch) { return chain.epoch(epoch); },
-          crypto::ed25519_verifier()};
+          crypto::verifier()};
 }
 
 std::optional<contracts::MemberState> member_of_key(const ledger::StateReader& state,

@@ -65,7 +65,7 @@ std::string admission_fingerprint(const contracts::GovernanceChanges& changes) {
   admitted.added = changes.added;
   admitted.key_checks = changes.key_checks;
   std::ranges::sort(admitted.added, {}, &ledger::Institution::id);
-  return spoken_fingerprint(crypto::sha256(encode(admitted)));
+  return spoken_fingerprint(crypto::digest(encode(admitted)));
 }
 
 Result<std::string> cards_fingerprint(const std::vector<InstitutionCard>& cards) {

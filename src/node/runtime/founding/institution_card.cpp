@@ -123,7 +123,7 @@ Result<void> check_signatures(const InstitutionCard& card) {
   std::set<PublicKey> signed_by;
   for (const CardSignature& one : card.signatures) {
     const bool is_own = nodes.contains(one.key) || administrators.contains(one.key);
-    if (!is_own || !crypto::ed25519_verifier().verify(one.key, message, one.signature)) {
+    if (!is_own || !crypto::verifier().verify(one.key, message, one.signature)) {
       return fail(Errc::bad_signature, "the card of " + card.institution.name +
                                            " was changed after it was signed; ask the "
                                            "institution for it again");
@@ -167,7 +167,7 @@ Result<void> check_node_address(std::string_view address) {
 Hash card_hash(const InstitutionCard& card) {
   InstitutionCard content = card;
   content.signatures.clear();
-  return crypto::sha256(encode(content));
+  return crypto::digest(encode(content));
 }
 
 Result<void> check_card(const InstitutionCard& card) {

@@ -125,8 +125,8 @@ Result<void> check_new_plan(const InstitutionPlan& plan) {
 
 Result<InstitutionCard> sign_card(const InstitutionKeys& keys, InstitutionCard card) {
   TRY(const crypto::Secret* consensus, keys.keystore.require(key_name::kConsensus));
-  const auto node = crypto::make_ed25519_signer(*consensus);
-  const auto administrator = crypto::make_ed25519_signer(keys.holders.front().seed);
+  const auto node = crypto::make_signer(*consensus);
+  const auto administrator = crypto::make_signer(keys.holders.front().seed);
   card.created = wall_clock();
   card.short_name = keys.slug;
   card.institution = keys.institution;

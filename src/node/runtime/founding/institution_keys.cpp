@@ -24,7 +24,7 @@ Result<crypto::Secret> add_seed(InstitutionKeys& keys, std::string_view name) {
 }
 
 PublicKey public_key_of(const crypto::Secret& seed) {
-  return crypto::make_ed25519_signer(seed)->public_key();
+  return crypto::make_signer(seed)->public_key();
 }
 
 void add_member(InstitutionKeys& keys, ledger::MemberKind kind, const MemberId& id,

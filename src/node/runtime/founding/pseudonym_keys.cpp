@@ -29,7 +29,7 @@ Bytes passed_message(const PassedKeys& passed) {
   PassedKeys content = passed;
   content.signature = {};
   Bytes out = to_bytes(kPassedWords);
-  append(out, crypto::sha256(encode(content)).view());
+  append(out, crypto::digest(encode(content)).view());
   return out;
 }
 
@@ -67,7 +67,7 @@ Result<void> check_sender(const PassedKeys& passed, const ledger::Institution& f
     return member.signing_key == passed.signer && has_role(member, ledger::Role::gateway);
   });
   if (is_gateway &&
-      crypto::ed25519_verifier().verify(passed.signer, passed_message(passed), passed.signature)) {
+      crypto::verifier().verify(passed.signer, passed_message(passed), passed.signature)) {
     return ok();
   }
   return fail(Errc::bad_signature, "the file was not signed by the node of " + from.name +
@@ -210,7 +210,7 @@ Result<PassedKeys> pass_keys(const ledger::Genesis& genesis, const InstitutionId
   if (seed == nullptr) {
     TRY(seed, keystore.require(key_name::kGateway));
   }
-  const auto signer = crypto::make_ed25519_signer(*seed);
+  const auto signer = crypto::make_signer(*seed);
   out.signer = signer->public_key();
   out.signature = signer->sign(passed_message(out));
   return out;

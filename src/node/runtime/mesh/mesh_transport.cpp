@@ -174,9 +174,8 @@ Result<std::unique_ptr<MeshTransport>> MeshTransport::create(Config config, Repl
   TRY(mesh.identity, net::mesh_identity(config.keys->tls_seed()));
   mesh.jitter_seed = out->process_.bytes[0] + 256ULL * out->process_.bytes[1];
   mesh.peers = out->peer_configs(nodes);
-  TRY(out->mesh_,
-      net::PeerMesh::create(std::move(mesh), config.keys->consensus(), crypto::ed25519_verifier(),
-                            out->callbacks(std::move(on_problem))));
+  TRY(out->mesh_, net::PeerMesh::create(std::move(mesh), config.keys->consensus(),
+                                        crypto::verifier(), out->callbacks(std::move(on_problem))));
   replica.on_nodes_changed(std::bind_front(&MeshTransport::on_nodes_changed, out.get()));
   return out;
 }

@@ -14,7 +14,7 @@ bool VotePermission::is_missing(const Bytes& vote, const ledger::Chain& chain) c
   if (!epoch) return false;
   const auto self = crypto::validator_index(*epoch, own_);
   return self && consensus::verify_envelope(*self, std::make_shared<const Bytes>(vote),
-                                            chain.chain_id(), *epoch, crypto::ed25519_verifier());
+                                            chain.chain_id(), *epoch, crypto::verifier());
 }
 
 void VotePermission::on_told(ReplicaId by, const Bytes& vote) {

@@ -21,7 +21,7 @@ constexpr std::size_t kSendersMax = 1'000;
 constexpr std::size_t kLayoutsMax = 20;
 constexpr std::size_t kSavedHeadingBytesMax = 8 * 1024;
 
-Hash key_of_sender(std::string_view name) { return crypto::sha256(as_bytes(normalized(name))); }
+Hash key_of_sender(std::string_view name) { return crypto::digest(as_bytes(normalized(name))); }
 
 /// Spreadsheets add empty cells at the end of a row.
 std::vector<std::string> compared_heading(std::vector<std::string> cells) {

@@ -12,7 +12,7 @@ namespace {
 Result<Hash> hash_of_table_file(const std::string& path) {
   const input::OpenFile file(std::fopen(path.c_str(), "rb"));
   if (!file) return fail(Errc::io_failed, "cannot open " + path);
-  crypto::Sha256 hash;
+  crypto::Digest hash;
   for (std::string piece;; piece.clear()) {
     TRY(const bool has_more, input::read_piece(file.get(), path, piece));
     if (!has_more) return hash.finish();
@@ -24,7 +24,7 @@ Result<Hash> hash_of_table_file(const std::string& path) {
 
 TableFile TableFile::of_bytes(std::string_view bytes, const std::string& name) {
   return {std::bind_front(&input::Sheet::of_bytes, bytes, name),
-          [bytes]() -> Result<Hash> { return crypto::sha256(as_bytes(bytes)); }};
+          [bytes]() -> Result<Hash> { return crypto::digest(as_bytes(bytes)); }};
 }
 
 Result<TableFile> TableFile::of_path(const std::string& path) {
@@ -44,7 +44,7 @@ Result<TableFile> TableFile::of_path(const std::string& path) {
       [bytes, name](const input::IsHeading& is_heading, const input::TableRules& rules) {
         return input::Sheet::of_bytes(*bytes, name, is_heading, rules);
       },
-      [bytes]() -> Result<Hash> { return crypto::sha256(as_bytes(*bytes)); }};
+      [bytes]() -> Result<Hash> { return crypto::digest(as_bytes(*bytes)); }};
 }
 
 }  // namespace baolian::node

@@ -20,7 +20,7 @@ template <typename Visit>
 void for_each_opening(const KeptDecision& kept, const contracts::ClaimsDecide& content,
                       const Visit& visit) {
   const DecisionFile& file = kept.file;
-  const Hash of = crypto::sha256(file.content);
+  const Hash of = crypto::digest(file.content);
   for (std::size_t i = 0; i < content.lines.size() && i < file.balances.size(); ++i) {
     const auto& line = content.lines[i];
     const auto after = crypto::subtract(line.balance_before, line.payout);
@@ -114,7 +114,7 @@ void put_posted(const LocalStore& store, Changes& changes, const KeptDecision& d
            content_if(file, content->claim, content->number).has_value();
   });
   if (draft) {  // a countersigner signs only one draft with a commitment
-    const Hash id = crypto::sha256(draft->file.content);
+    const Hash id = crypto::digest(draft->file.content);
     changes.erase(kDecisions, id);
     changes.erase(kDecisionsByCommitment, std::pair(content->decision, id));
   }
@@ -124,7 +124,7 @@ void put_posted(const LocalStore& store, Changes& changes, const KeptDecision& d
 void put_openings(Changes& changes, const KeptDecision& decision) {
   const auto content = decode<contracts::ClaimsDecide>(decision.file.content);
   ASSERT(content.has_value());
-  const Hash id = crypto::sha256(decision.file.content);
+  const Hash id = crypto::digest(decision.file.content);
   changes.put(kDecisions, id, decision);
   changes.put(kDecisionsByCommitment, {content->decision, id}, Mark());
   for_each_opening(decision, *content, [&](const auto& table, const auto& key, const auto& value) {

@@ -14,7 +14,7 @@ namespace baolian::node {
 
 /// Requires: a normalized number.
 inline std::uint16_t group_of_person(std::string_view number) {
-  const Hash hash = crypto::sha256({as_bytes("person group"), as_bytes(number)});
+  const Hash hash = crypto::digest({as_bytes("person group"), as_bytes(number)});
   return static_cast<std::uint16_t>(read_big_endian(hash.view().first(2)) >> 6U);
 }
 

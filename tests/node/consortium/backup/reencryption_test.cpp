@@ -65,7 +65,7 @@ TEST_CASE("storage key: hashes stay, and the keystore forgets the old key", "[no
                                     {vault::HashKey::stays_of_persons, "stays of persons"},
                                     {vault::HashKey::authorization_codes, "authorization codes"},
                                     {vault::HashKey::agreed_lists, "agreed lists"}}) {
-    CHECK(loaded.hash_key(which) == crypto::hmac_sha256(node.seed.view(), {as_bytes(text)}));
+    CHECK(loaded.hash_key(which) == crypto::hmac(node.seed.view(), {as_bytes(text)}));
   }
 }
 

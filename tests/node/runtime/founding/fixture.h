@@ -87,8 +87,8 @@ inline void name_shared_keys(InstitutionCard& card) {
 /// A card with a change of its content, signed again by a new node and administrator.
 template <typename Change>
 Result<InstitutionCard> signed_again(InstitutionCard card, Change change) {
-  const auto administrator = crypto::make_ed25519_signer(crypto::new_seed());
-  const auto node = crypto::make_ed25519_signer(crypto::new_seed());
+  const auto administrator = crypto::make_signer(crypto::new_seed());
+  const auto node = crypto::make_signer(crypto::new_seed());
   for (ledger::Member& member : card.institution.members) {
     if (member.roles == std::vector{ledger::Role::security_admin}) {
       member.signing_key = administrator->public_key();

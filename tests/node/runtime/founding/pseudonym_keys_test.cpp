@@ -18,7 +18,7 @@ using namespace test;
 
 /// The pseudonym key in this entry of a keystore.
 crypto::Secret old_key(std::string_view entry) {
-  return crypto::Secret::copy_of(crypto::sha256(as_bytes(entry)).view());
+  return crypto::Secret::copy_of(crypto::digest(as_bytes(entry)).view());
 }
 
 /// A network of protocol version 2 has no evaluators: its pseudonym keys lie in keystores.

@@ -25,7 +25,7 @@ bool is_usable(const Services& services, const InstitutionId& bureau,
          signature.capacity == ledger::Capacity::countersigner && signature.nonce == Nonce{} &&
          signature.not_after >= needed_until &&
          ledger::check_cosignature(operation, signature, services.self, services.chain.chain_id(),
-                                   crypto::ed25519_verifier());
+                                   crypto::verifier());
 }
 
 }  // namespace

@@ -90,7 +90,7 @@ std::optional<Booking> booking_of_old_receipt(const OldReceiptRows& old) {
   if (old.totals) out.receipt.total -= old.totals->never_paid;
   take_refunds_of_office(old, out.receipt);
   if (old.change && old.change->author) out.member = old.change->author->member;
-  out.id = crypto::sha256({as_bytes("old receipt"), as_bytes(std::to_string(out.at.value))});
+  out.id = crypto::digest({as_bytes("old receipt"), as_bytes(std::to_string(out.at.value))});
   return out;
 }
 
@@ -119,7 +119,7 @@ StayJournal with_old_receipt(StayJournal journal, const OldReceiptRows& old) {
     if (old.change && old.change->paid == total && old.change->paid_back > 0 &&
         journal.entries.empty()) {
       const StayReceipt before{total + old.change->paid_back, booking->receipt.bill_version};
-      journal.book_total({.id = crypto::sha256({as_bytes("before"), booking->id.view()}),
+      journal.book_total({.id = crypto::digest({as_bytes("before"), booking->id.view()}),
                           .at = TimeMs{std::max<std::uint64_t>(booking->at.value, 1) - 1},
                           .receipt = before});
     }

@@ -73,7 +73,7 @@ void book_settlements(StayJournal& journal, const BilledStay& stay, const MoneyM
                         !journal.is_in_question() && cancellations_in(message.discharge) == 0 &&
                         (stay.invoices_before.empty() || !journal.entries.empty());
   for (const contracts::Invoice& invoice : invoices) {
-    const Hash id = crypto::sha256({journal.stay.view(), as_bytes(invoice.number)});
+    const Hash id = crypto::digest({journal.stay.view(), as_bytes(invoice.number)});
     if (std::ranges::count(stay.invoices_before, invoice.number) > 0 || journal.has(id)) continue;
     const auto paid = can_book ? paid_by_settlement(invoice) : std::nullopt;
     is_complete = is_complete && paid;

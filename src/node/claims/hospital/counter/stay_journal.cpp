@@ -87,7 +87,7 @@ void StayJournal::book_total(const Booking& booking) {
   const auto add = [&](JournalAccount from, JournalAccount to, std::int64_t amount) {
     // The times order the entries, also if the clock was set back.
     const TimeMs at = entries.empty() ? booking.at : std::max(booking.at, entries.back().at + 1);
-    entries.push_back({.id = has(booking.id) ? crypto::sha256(booking.id.view()) : booking.id,
+    entries.push_back({.id = has(booking.id) ? crypto::digest(booking.id.view()) : booking.id,
                        .subject = as_subject(stay),
                        .at = at,
                        .member = booking.member,

@@ -93,7 +93,7 @@ std::string sheet_code_of(const Services& services, const Split& split) {
   for (const SplitPayer& one : split.payers) add(one.pays_fen.value_or(0), one.by_bank_fen);
   if (split.wrong_person_paid_fen) add(*split.wrong_person_paid_fen);
   facts += '\n' + name_of_split(services, split);
-  const Hash hash = crypto::sha256(as_bytes(facts));
+  const Hash hash = crypto::digest(as_bytes(facts));
   const Salt check =
       services.keys.salt_of("sheet", RequestId::from(hash.view().first(RequestId::kSize)));
   return facts.substr(0, kStayDigitsOfCode) + '-' + check.hex().substr(0, 8);

@@ -642,7 +642,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   }
   TRY(const TimeMs not_after, admit(claim, content, kept.file));
   const std::size_t bytes = body.escrow.size() + body.content.size();
-  TRY(keep({not_after, crypto::sha256(body.content)},
+  TRY(keep({not_after, crypto::digest(body.content)},
            {{}, from, content.claim, content.number, content.decision, bytes}, kept));
   return ledger::cosign(contracts::make_operation(content, RequestId{}),
                         ledger::Capacity::countersigner, from, Nonce{}, not_after,

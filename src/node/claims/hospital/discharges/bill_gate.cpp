@@ -22,7 +22,7 @@ constexpr const char* kStayIsBusy =
     "another request reports a bill of the same person, stay or invoice, and waits for the network";
 
 Hash lock_key(const char* kind, const std::string& value) {
-  return crypto::sha256(as_bytes(kind + value));
+  return crypto::digest(as_bytes(kind + value));
 }
 
 /// Whether an earlier version of this stay of the person has the invoice, and the newest has not.

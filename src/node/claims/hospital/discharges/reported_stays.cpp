@@ -270,7 +270,7 @@ std::optional<Likeness> likeness_to_inbox(const Services& services, const Encoun
 }  // namespace
 
 Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
-  const Hash hash = crypto::sha256(as_bytes(normalized(number) + "\n" + sign));
+  const Hash hash = crypto::digest(as_bytes(normalized(number) + "\n" + sign));
   return services.keys.salt_of("further-stay",
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }

@@ -12,7 +12,7 @@ namespace baolian::node {
 namespace {
 
 Hash bill_hash(const contracts::ClaimPayload& bill) {
-  return crypto::sha256(as_bytes(fhir::comparable_bill(bill)));
+  return crypto::digest(as_bytes(fhir::comparable_bill(bill)));
 }
 
 bool is_one_day(const StayFacts& stay) { return stay.admitted_day == stay.discharged_day; }

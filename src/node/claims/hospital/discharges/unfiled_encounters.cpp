@@ -24,7 +24,7 @@ UnfiledEncounters::UnfiledEncounters(const LocalStore& store, const vault::Stora
 }
 
 Hash UnfiledEncounters::hash_of(const contracts::SubjectId& subject) const {
-  return crypto::hmac_sha256(index_key_.view(), {encode(subject)});
+  return crypto::hmac(index_key_.view(), {encode(subject)});
 }
 
 std::vector<Hash> UnfiledEncounters::hashes_of_person(const UnfiledEncounter& stay) const {

@@ -73,7 +73,7 @@ void find_cancelled_invoices(const Services& services, const contracts::ClaimPay
   });
   if (numbers.empty()) return;
   if (inbox.entries.empty()) {  // it was cancelled before any report
-    inbox.entries.push_back(entry_without_message({}, crypto::sha256(as_bytes("cancelled")), {}));
+    inbox.entries.push_back(entry_without_message({}, crypto::digest(as_bytes("cancelled")), {}));
     inbox.entries.back().outline = other_version_of(services, bill);
   }
   for (InboxEntry& one : inbox.entries) {

@@ -24,7 +24,7 @@ namespace {
 std::vector<Hash> bills_with_less_stated(contracts::ClaimPayload bill) {
   std::vector<Hash> out;
   if (bill.context && !bill.context->facts.empty() && !bill.invoices.empty())
-    out.push_back(crypto::sha256(as_bytes(fhir::comparable_bill(without_facts(bill)))));
+    out.push_back(crypto::digest(as_bytes(fhir::comparable_bill(without_facts(bill)))));
   for (const auto part : {&contracts::Invoice::cash, &contracts::Invoice::account}) {
     bool was_stated = false;
     for (contracts::Invoice& one : bill.invoices) {
@@ -33,7 +33,7 @@ std::vector<Hash> bills_with_less_stated(contracts::ClaimPayload bill) {
           one.basic_pool || one.serious_illness || one.aid || one.other_funds || one.account;
       if (!has_part && one.rest == 0U) one.rest.reset();
     }
-    if (was_stated) out.push_back(crypto::sha256(as_bytes(fhir::comparable_bill(bill))));
+    if (was_stated) out.push_back(crypto::digest(as_bytes(fhir::comparable_bill(bill))));
   }
   return out;
 }
@@ -51,7 +51,7 @@ BillStatement statement_of(const Services& services, const fhir::Discharge& disc
   for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
     const contracts::Invoice& one = bill.invoices[i];
     out.invoices.push_back({bare_number(one.number),
-                            crypto::sha256(as_bytes(invoice_charges_text(bill, i))), one.number,
+                            crypto::digest(as_bytes(invoice_charges_text(bill, i))), one.number,
                             one.total.value_or(0)});
   }
   std::set<std::string> cancelled;
@@ -65,7 +65,7 @@ BillStatement statement_of(const Services& services, const fhir::Discharge& disc
   }
   out.updated = update_time(services, discharge.source_bundle, message.arrived);
   out.updated_by = std::min(out.updated, message.arrived);
-  out.version = crypto::sha256(as_bytes(fmt::format(
+  out.version = crypto::digest(as_bytes(fmt::format(
       "{}\n{}\n\n{}", out.bill.hex(), fmt::join(out.cancelled, "\n"), fmt::join(out.calls, "\n"))));
   return out;
 }
@@ -217,7 +217,7 @@ Result<EnteredBill> enter_bill(const Services& services, const ReportedStays::Pl
 void enter_reversal(EnteredBill& entered) {
   StayInbox& inbox = entered.inbox;
   InboxEntry reversal{.arrived = entered.entry().arrived, .kind = EntryKind::earlier};
-  reversal.says.version = crypto::sha256(entered.version.view());
+  reversal.says.version = crypto::digest(entered.version.view());
   for (const InboxEntry& one : inbox.entries) {
     if (one.says.bill != inbox.reported) continue;
     reversal.outline = one.outline;

@@ -130,7 +130,7 @@ void StayInbox::discard_open(const std::optional<Hash>& message) {
 
 Hash message_id(const Services& services, std::string_view file, const MessageOptions& options) {
   Bytes content = encode(options);
-  append(content, crypto::sha256(as_bytes(file)).view());
+  append(content, crypto::digest(as_bytes(file)).view());
   return as_subject(services.keys.keyed_hash("message", content));
 }
 

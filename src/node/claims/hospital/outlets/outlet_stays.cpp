@@ -46,7 +46,7 @@ std::optional<Hospital> outlet_of_member(const Services& services, const MemberI
   const std::string& software = found->member.software;
   const auto own = contracts::find_institution(services.state(), services.self);
   return Hospital{services.chain.chain_id(),
-                  InstitutionId::from(crypto::sha256(as_bytes(outlet_code(software))).view()),
+                  InstitutionId::from(crypto::digest(as_bytes(outlet_code(software))).view()),
                   clipped(own ? own->region : "", 6), std::string(outlet_title(software))};
 }
 

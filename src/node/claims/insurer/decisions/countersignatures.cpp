@@ -181,11 +181,10 @@ Result<ledger::Cosignature> Countersignatures::usable(
   ledger::Operation operation;
   operation.kind = static_cast<std::uint16_t>(ClaimsDecide::kKind);
   operation.content = decision.file.content;
-  const bool holds =
-      may_sign && answer->capacity == ledger::Capacity::countersigner && answer->nonce == Nonce{} &&
-      now() < answer->not_after &&
-      ledger::check_cosignature(operation, *answer, services_.self, services_.chain.chain_id(),
-                                crypto::ed25519_verifier());
+  const bool holds = may_sign && answer->capacity == ledger::Capacity::countersigner &&
+                     answer->nonce == Nonce{} && now() < answer->not_after &&
+                     ledger::check_cosignature(operation, *answer, services_.self,
+                                               services_.chain.chain_id(), crypto::verifier());
   if (holds) return answer;
   return fail(Errc::timed_out,
               may_sign ? "its signature does not fit the decision"

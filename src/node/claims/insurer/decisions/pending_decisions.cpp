@@ -37,7 +37,7 @@ void PendingDecisions::drop_oldest_unsigned() {
 }
 
 Hash PendingDecisions::propose(SignedProposal proposal) {
-  const Hash name = crypto::sha256(proposal.content);
+  const Hash name = crypto::digest(proposal.content);
   const auto decoded = decode<contracts::ClaimsDecide>(proposal.content);
   const contracts::ClaimsDecide content = decoded ? *decoded : contracts::ClaimsDecide();
   const std::lock_guard lock(mutex_);

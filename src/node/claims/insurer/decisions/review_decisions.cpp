@@ -75,9 +75,9 @@ bool is_same_member(const ledger::StateReader& state, const PublicKey& a, const 
 Result<void> check_approval(const Services& services, BytesView content,
                             const ledger::Cosignature& approval) {
   TRY(const ClaimsDecide decided, decode<ClaimsDecide>(content));
-  const bool holds = ledger::check_cosignature(contracts::make_operation(decided, RequestId{}),
-                                               approval, services.self, services.chain.chain_id(),
-                                               crypto::ed25519_verifier());
+  const bool holds =
+      ledger::check_cosignature(contracts::make_operation(decided, RequestId{}), approval,
+                                services.self, services.chain.chain_id(), crypto::verifier());
   if (holds) return ok();
   return fail(Errc::bad_argument,
               "the signature is not one over this proposal; sign its 'content' and 'content_alone' "
@@ -516,7 +516,7 @@ Result<OperationOutcome> ClaimAdjudicator::post(const ClaimsDecide& content,
   // An invalid signature would make the whole transaction invalid.
   for (const auto& cosignature : operation.cosignatures) {
     if (!ledger::check_cosignature(operation, cosignature, services_.self,
-                                   services_.chain.chain_id(), crypto::ed25519_verifier())) {
+                                   services_.chain.chain_id(), crypto::verifier())) {
       return fail(Errc::bad_signature, "a cosignature over the decision does not hold");
     }
   }

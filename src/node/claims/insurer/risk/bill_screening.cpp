@@ -175,8 +175,8 @@ Flag new_bill_flag(const Screening& run, const risk::Finding& finding) {
   // Under a key of the node: lists show the id, and the rule must not be found by trying.
   const Salt key = run.services.keys.salt_of("flags on bills", RequestId{});
   Flag out;
-  out.id = crypto::hmac_sha256(
-      key.view(), {claim.encounter.view(), encode(claim.payload), as_bytes(finding.rule)});
+  out.id = crypto::hmac(key.view(),
+                        {claim.encounter.view(), encode(claim.payload), as_bytes(finding.rule)});
   out.rule = finding.rule;
   out.opened_at = run.services.clock();
   out.due_at = out.opened_at + kFlagDueMs;

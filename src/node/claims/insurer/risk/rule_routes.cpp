@@ -26,7 +26,7 @@ Result<v1::RulesSummary> publish_risk_rules(const ApiCall& call,
     return fail(Errc::bad_argument, read.error().context + ". The earlier rules stay in force");
   }
   TRY(services.access.record_question(call.member, "risk publish",
-                                      crypto::sha256(encode(published.files)).hex()));
+                                      crypto::digest(encode(published.files)).hex()));
   TRY(const auto version, services.risk_rules.publish(published));
   return summary_of_rules(*version);
 }
