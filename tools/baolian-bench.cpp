@@ -10,6 +10,7 @@
 #include "bench/report.h"
 #include "bench/run.h"
 #include "core/codec.h"
+#include "crypto/suite.h"
 
 namespace {
 
@@ -48,6 +49,14 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
   app.add_option("--consensus", consensus, "pbft or raft")
       ->check(CLI::IsMember({"pbft", "raft"}))
       ->capture_default_str();
+  app.add_option_function<std::string>(
+         "--suite",
+         [](const std::string& name) {
+           ASSERT(crypto::select_suite(*enum_from_name<crypto::Suite>(name), "the option --suite")
+                      .has_value());
+         },
+         "default, or sm: SM2, SM3 and SM4")
+      ->check(CLI::IsMember({"default", "sm"}));
   app.add_option("--protocol-version", "of the network; only 4")
       ->type_name("UINT")
       ->check(CLI::IsMember({crypto::kProtocolVersionReleased}));

@@ -172,6 +172,8 @@ void add_range_options(CLI::App& app, RunOptions& run, Words& words) {
                "institutions change the validators by votes of the membership contract");
   app.add_flag("--emergency", config.has_emergency,
                "with --governance: more validators are lost than tolerated; all are correct");
+  app.add_flag("--changing-signatures", config.has_changing_signatures,
+               "signing again gives other bytes, as SM2 does");
   app.add_option("--epochs", config.epochs, "changes of validators in every run; else drawn")
       ->check(CLI::Range(0, 64));
   app.add_option("--conditions", words.conditions, "drawn, stormy, calm or impatient")

@@ -95,7 +95,7 @@ struct FetchViewChange {
   Hash message_hash;
   FIELDS(FetchViewChange){
       FIELD(sender, "who sent the VIEW-CHANGE"),
-      FIELD(message_hash, "SHA-256 of its body"),
+      FIELD(message_hash, "hash of its body"),
   };
 };
 

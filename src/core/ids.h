@@ -107,7 +107,7 @@ Number<Tag> operator+(Number<Tag> a, std::uint64_t b) {
   return {a.value + b};
 }
 
-// SHA-256 values.
+// Values of the suite's hash.
 using Hash = FixedBytes<struct HashTag, 32>;
 using ChainId = FixedBytes<struct ChainIdTag, 32>;  ///< H(canonical genesis)
 using TxHash = FixedBytes<struct TxHashTag, 32>;    ///< H("tx" || body || signature)
@@ -136,10 +136,10 @@ using EncounterTag = FixedBytes<struct EncounterTagTag, 32>;  ///< of a hospital
 using InvoiceTag = FixedBytes<struct InvoiceTagTag, 32>;      ///< of an invoice's code and number
 using DayTag = FixedBytes<struct DayTagTag, 32>;              ///< of a person and a day of the stay
 
-/// An algorithm byte, then the raw key. 1 = Ed25519 (signing), 2 = X25519 (encryption).
+/// An algorithm byte, then the raw key. crypto/suite.h has the numbers.
 using PublicKey = FixedBytes<struct PublicKeyTag, 33>;
 using EncryptionKey = FixedBytes<struct EncryptionKeyTag, 33>;
-/// Ed25519 signature. The signer's PublicKey names the algorithm.
+/// The signer's PublicKey names the algorithm.
 using Signature = FixedBytes<struct SignatureTag, 64>;
 
 using Height = Number<struct HeightTag>;

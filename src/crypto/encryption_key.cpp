@@ -4,12 +4,13 @@
 
 #include <array>
 
-#include "crypto/signing.h"
+#include "crypto/sm2.h"
 
 namespace baolian::crypto {
 
 bool can_seal_to(const EncryptionKey& key) {
-  if (key.bytes[0] != static_cast<std::uint8_t>(Algorithm::x25519)) return false;
+  if (!is_encryption_key(key)) return false;
+  if (suite() == Suite::sm) return Sm2Key::of_public(key.view()).has_value();
   // X25519 makes every scalar a multiple of 8, so each gives zero for the same points.
   const std::array<std::uint8_t, crypto_scalarmult_SCALARBYTES> scalar{};
   std::array<std::uint8_t, crypto_scalarmult_BYTES> product{};

@@ -5,7 +5,8 @@
 
 namespace baolian::crypto {
 
-/// Whether seal() accepts the key: it is an X25519 key and not of low order.
+/// Whether seal() accepts the key: it is of the suite, and on the curve (SM2) or not of low order
+/// (X25519).
 bool can_seal_to(const EncryptionKey& key);
 
 }  // namespace baolian::crypto

@@ -1,5 +1,5 @@
-/// SHA-256 with domain separation: every hash of the chain begins with a constant for its kind of
-/// content.
+/// The suite's hash H, with domain separation: every hash of the chain begins with a constant for its
+/// kind of content.
 #pragma once
 
 #include <initializer_list>
@@ -8,6 +8,7 @@
 
 #include "core/bytes.h"
 #include "core/ids.h"
+#include "crypto/suite.h"
 
 namespace baolian::crypto {
 
@@ -43,11 +44,10 @@ inline constexpr std::string_view kSubjectLog = "sublog";  ///< log id of a subj
 inline constexpr std::string_view kPedersenH = "baolian pedersen second generator v1";
 }  // namespace domain
 
-/// Incremental SHA-256 by OpenSSL, which uses the processor's SHA instructions if there are any.
-/// Not copyable, not thread-safe.
+/// Incremental H. Not copyable, not thread-safe.
 class Digest {
  public:
-  Digest();
+  Digest() : Digest(suite()) {}
   ~Digest();
   Digest(const Digest&) = delete;
   Digest& operator=(const Digest&) = delete;
@@ -56,23 +56,29 @@ class Digest {
   /// Returns the hash. The object is then ready for a new computation.
   Hash finish();
 
+ protected:
+  explicit Digest(Suite of);
+
  private:
   struct State;
   std::unique_ptr<State> state_;
 };
 
-/// SHA-256 of the concatenated parts. Takes about 80 ns for 65 bytes.
+/// H of the concatenated parts.
 Hash digest(std::initializer_list<BytesView> parts);
 inline Hash digest(BytesView bytes) { return digest({bytes}); }
 
-/// For TLS pins and for checksums of files, which standard tools compare.
+/// In every suite: for TLS pins and for checksums of files, which standard tools compare.
 Hash sha256(BytesView bytes);
-using Sha256 = Digest;
+class Sha256 : public Digest {
+ public:
+  Sha256() : Digest(Suite::standard) {}
+};
 
 /// H(domain || parts...).
 Hash hash_in_domain(std::string_view domain, std::initializer_list<BytesView> parts);
 
-/// HMAC-SHA256 (RFC 2104), for keyed tags and pseudonyms (vault/subject_keys.h).
+/// HMAC with H (RFC 2104), for keyed tags and pseudonyms (vault/subject_keys.h).
 Hash hmac(BytesView key, std::initializer_list<BytesView> parts);
 
 /// CRC-32C (Castagnoli) for records of the consensus log. It detects accidental damage, not

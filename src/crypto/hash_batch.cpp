@@ -111,7 +111,7 @@ bool hash_in_lanes(std::span<const HashJob> jobs) {
 bool has_hash_lanes() {
 #ifdef BAOLIAN_HAS_IPSEC_MB
   static const bool is_faster = are_lanes_faster();
-  return is_faster;
+  return is_faster && suite() == Suite::standard;
 #else
   return false;
 #endif

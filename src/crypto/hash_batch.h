@@ -1,5 +1,5 @@
-/// SHA-256 of many independent messages. A processor without SHA instructions hashes eight of
-/// them at once in its vector registers.
+/// H of many independent messages. For SHA-256, a processor without SHA instructions hashes eight
+/// of them at once in its vector registers.
 #pragma once
 
 #include <cstddef>

@@ -13,6 +13,8 @@
 #include "core/codec.h"
 #include "core/file.h"
 #include "crypto/random.h"
+#include "crypto/sm4_stream.h"
+#include "crypto/suite.h"
 
 namespace baolian::crypto {
 
@@ -28,23 +30,22 @@ constexpr std::size_t kKeyBytes = crypto_aead_xchacha20poly1305_ietf_KEYBYTES;
 constexpr std::size_t kTagBytes = crypto_aead_xchacha20poly1305_ietf_ABYTES;
 
 /// The start of the file, in plain text. It is associated data of the encrypted entries and
-/// therefore authenticated.
+/// therefore authenticated. In the default suite, the nonce of XChaCha20-Poly1305 is so too.
 struct KeystoreHeader {
-  Version<1> version;
+  std::uint8_t version = 0;
   Keystore::Cost cost = Keystore::Cost::moderate;
   FixedBytes<struct KeystoreSaltTag, crypto_pwhash_SALTBYTES> salt;
-  FixedBytes<struct KeystoreNonceTag, crypto_aead_xchacha20poly1305_ietf_NPUBBYTES> nonce;
 
   FIELDS(KeystoreHeader){
+      FIELD(version, "the number of the suite"),
       FIELD(cost, "cost of Argon2id"),
       FIELD(salt, "salt of Argon2id"),
-      FIELD(nonce, "nonce of XChaCha20-Poly1305"),
   };
 };
-constexpr std::size_t kHeaderBytes =
-    2 + crypto_pwhash_SALTBYTES + crypto_aead_xchacha20poly1305_ietf_NPUBBYTES;
+constexpr std::size_t kNonceAt = 2 + crypto_pwhash_SALTBYTES;
+constexpr std::size_t kHeaderBytes = kNonceAt + crypto_aead_xchacha20poly1305_ietf_NPUBBYTES;
 constexpr std::size_t kFileBytesMax =
-    kHeaderBytes + kTagBytes + 4 +
+    kHeaderBytes + Hash::kSize + 4 +
     Keystore::kEntriesMax * (4 + kNameBytesMax + 4 + kSecretBytesMax);
 
 Result<void> check_name(std::string_view name) {
@@ -94,12 +95,34 @@ Result<Secret> derive(const KeystoreHeader& header, const Secret& passphrase) {
 
 Result<KeystoreHeader> read_header(BytesView file) {
   KeystoreHeader header;
-  Decoder decoder(file.first(std::min(file.size(), kHeaderBytes)));
+  if (!file.empty() && enum_name(static_cast<Suite>(file[0])).empty()) {
+    return fail(Errc::unknown_version, "the keystore is of a newer program, or is no keystore");
+  }
+  Decoder decoder(file.first(std::min(file.size(), kNonceAt)));
   TRY(decoder.value(header));
   if (file.size() < kHeaderBytes + kTagBytes) {
     return fail(Errc::truncated, "the keystore file ends before its sealed entries do");
   }
   return header;
+}
+
+Result<void> select_suite_of(BytesView file, std::string_view source) {
+  TRY(const KeystoreHeader header, read_header(file));
+  return select_suite(static_cast<Suite>(header.version), source);
+}
+
+/// Requires: the file's header was read, and its suite is selected.
+std::optional<Secret> decrypt_entries(BytesView file, const Secret& key) {
+  if (suite() == Suite::sm)
+    return open_sm4_stream(key, file.first(kNonceAt), file.subspan(kNonceAt));
+  const BytesView sealed = file.subspan(kHeaderBytes);
+  Secret plain(sealed.size() - kTagBytes);
+  if (crypto_aead_xchacha20poly1305_ietf_decrypt(
+          plain.mutable_view().data(), nullptr, nullptr, sealed.data(), sealed.size(), file.data(),
+          kHeaderBytes, file.data() + kNonceAt, key.view().data()) != 0) {
+    return std::nullopt;
+  }
+  return plain;
 }
 
 // The entries have the codec's format: a list of {text name, bytes secret}, strictly ascending by
@@ -239,17 +262,21 @@ Result<const Secret*> Keystore::require(std::string_view name) const {
 
 Result<Bytes> Keystore::seal(const Secret& passphrase, Cost cost) const {
   KeystoreHeader header;
+  header.version = std::to_underlying(suite());
   header.cost = cost;
   fill_random(header.salt.bytes);
-  fill_random(header.nonce.bytes);
   TRY(const Secret key, derive(header, passphrase));
   const Secret plain = encode_entries(entries_);
   Bytes out = encode(header);
-  ASSERT(out.size() == kHeaderBytes);
+  if (suite() == Suite::sm) {
+    append(out, make_sm4_stream(key, out, plain.view()));
+    return out;
+  }
   out.resize(kHeaderBytes + plain.size() + kTagBytes);
+  fill_random(std::span(out).first(kHeaderBytes).subspan(kNonceAt));
   crypto_aead_xchacha20poly1305_ietf_encrypt(
       out.data() + kHeaderBytes, nullptr, plain.view().data(), plain.size(), out.data(),
-      kHeaderBytes, nullptr, header.nonce.bytes.data(), key.view().data());
+      kHeaderBytes, nullptr, out.data() + kNonceAt, key.view().data());
   return out;
 }
 
@@ -266,16 +293,14 @@ Result<Secret> Keystore::derive_key(BytesView file, const Secret& passphrase) {
 Result<Keystore> Keystore::open_with_key(BytesView file, const Secret& key) {
   ASSERT(key.size() == kKeyBytes);
   TRY(const KeystoreHeader header, read_header(file));
-  const BytesView sealed = file.subspan(kHeaderBytes);
-  Secret plain(sealed.size() - kTagBytes);
-  if (crypto_aead_xchacha20poly1305_ietf_decrypt(
-          plain.mutable_view().data(), nullptr, nullptr, sealed.data(), sealed.size(), file.data(),
-          kHeaderBytes, header.nonce.bytes.data(), key.view().data()) != 0) {
+  TRY(select_suite_of(file, "the keystore"));
+  const std::optional<Secret> plain = decrypt_entries(file, key);
+  if (!plain) {
     return fail(Errc::bad_passphrase, "wrong passphrase, or the keystore file was changed");
   }
   Keystore out;
   out.cost_ = header.cost;
-  SecretReader reader(plain.view());
+  SecretReader reader(plain->view());
   TRY(const std::size_t count, reader.length());
   if (count > kEntriesMax) return fail(Errc::limit_exceeded, "more than 1024 keystore entries");
   for (std::size_t i = 0; i < count; ++i) {
@@ -311,6 +336,7 @@ Result<void> Keystore::save_new(const std::string& path, const Secret& passphras
 
 Result<Keystore> Keystore::load(const std::string& path, const Secret& passphrase) {
   TRY(const Bytes file, read_file(path));
+  TRY(select_suite_of(file, path));
   return open(file, passphrase);
 }
 

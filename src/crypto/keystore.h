@@ -1,6 +1,6 @@
 /// The node's secrets in one encrypted file. Argon2id derives the key from the passphrase.
-/// XChaCha20-Poly1305 encrypts the entries and authenticates the header. The file has mode 0600. It
-/// is written under a temporary name, fsynced and renamed. Layout: docs/spec/formats.md, Keystore.
+/// The suite's cipher encrypts the entries and authenticates the header. Opening a file selects its
+/// suite, and returns the error of select_suite(). The file has mode 0600. It is written under a temporary name, fsynced and renamed. Layout: docs/spec/formats.md, Keystore.
 #pragma once
 
 #include <string>

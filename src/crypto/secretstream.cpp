@@ -4,6 +4,9 @@
 
 #include <algorithm>
 
+#include "crypto/sm4_stream.h"
+#include "crypto/suite.h"
+
 namespace baolian::crypto {
 namespace {
 
@@ -28,6 +31,7 @@ Error cannot_open() {
 
 Bytes encrypt_stream(const Secret& key, BytesView associated_data, BytesView plaintext) {
   ASSERT(key.size() == kDataKeyBytes);
+  if (suite() == Suite::sm) return make_sm4_stream(key, associated_data, plaintext);
   const std::size_t chunk_count =
       std::max<std::size_t>(1, (plaintext.size() + kStreamChunkBytes - 1) / kStreamChunkBytes);
   Bytes out(kStreamHeaderBytes + plaintext.size() + chunk_count * kStreamTagBytes);
@@ -51,6 +55,10 @@ Bytes encrypt_stream(const Secret& key, BytesView associated_data, BytesView pla
 
 Result<Secret> decrypt_stream(const Secret& key, BytesView associated_data, BytesView ciphertext) {
   ASSERT(key.size() == kDataKeyBytes);
+  if (suite() == Suite::sm) {
+    if (auto plain = open_sm4_stream(key, associated_data, ciphertext)) return *std::move(plain);
+    return cannot_open();
+  }
   if (ciphertext.size() < kStreamHeaderBytes + kStreamTagBytes) return cannot_open();
   Stream stream;
   if (crypto_secretstream_xchacha20poly1305_init_pull(&stream.state, ciphertext.data(),

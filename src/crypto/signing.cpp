@@ -3,30 +3,34 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <atomic>
 #include <mutex>
 
 #include "crypto/random.h"
+#include "crypto/sm2.h"
 
 namespace baolian::crypto {
 namespace {
 
 constexpr std::string_view kSignaturePrefix = "baolian1";
 
-bool has_algorithm(const PublicKey& key, Algorithm algorithm) {
-  return key.bytes[0] == static_cast<std::uint8_t>(algorithm);
+bool is_valid_signature(const PublicKey& key, BytesView message, const Signature& signature) {
+  if (suite() == Suite::sm) {
+    const auto sm2 = Sm2Key::of_public(key.view());
+    return sm2 && sm2->verify(message, signature);
+  }
+  return crypto_sign_ed25519_verify_detached(signature.bytes.data(), message.data(), message.size(),
+                                             key.bytes.data() + 1) == 0;
 }
 
-class Ed25519Verifier final : public Verifier {
+class SuiteVerifier final : public Verifier {
  public:
   bool verify(const PublicKey& key, BytesView message, const Signature& signature) const override {
-    if (!has_algorithm(key, Algorithm::ed25519)) return false;
+    if (!is_signing_key(key)) return false;
     const Hash all = digest({key.view(), signature.view(), message});
     Hash& place = valid_[read_big_endian(all.view().first(2)) % valid_.size()];
     if (const std::scoped_lock lock(mutex_); place == all) return true;
-    if (crypto_sign_ed25519_verify_detached(signature.bytes.data(), message.data(), message.size(),
-                                            key.bytes.data() + 1) != 0) {
-      return false;
-    }
+    if (!is_valid_signature(key, message, signature)) return false;
     const std::scoped_lock lock(mutex_);
     place = all;
     return true;
@@ -62,14 +66,40 @@ class Ed25519Signer final : public Signer {
   PublicKey public_key_;
 };
 
-/// The hash of key and message, twice, because a signature has 64 bytes.
-Signature toy_signature(const PublicKey& key, BytesView message) {
-  const Hash half = digest({key.view(), message});
+class Sm2Signer final : public Signer {
+ public:
+  explicit Sm2Signer(const Secret& seed) : key_(Sm2Key::of_seed(seed, Algorithm::sm2_signing)) {}
+
+  PublicKey public_key() const override { return PublicKey::from(key_.public_bytes()); }
+  Signature sign(BytesView message) const override { return key_.sign(message); }
+
+ private:
+  Sm2Key key_;
+};
+
+/// The hash of key and message, twice, because a signature has 64 bytes. A changing signature has
+/// another first half, and its hash with that one as the second.
+Signature toy_signature(const PublicKey& key, BytesView message, BytesView first_half = {}) {
+  const Hash half = digest({key.view(), first_half, message});
   Signature out;
-  std::copy(half.bytes.begin(), half.bytes.end(), out.bytes.begin());
-  std::copy(half.bytes.begin(), half.bytes.end(), out.bytes.begin() + Hash::kSize);
+  std::ranges::copy(first_half.empty() ? half.view() : first_half, out.bytes.begin());
+  std::ranges::copy(half.bytes, out.bytes.begin() + Hash::kSize);
   return out;
 }
+
+class ChangingToySigner final : public Signer {
+ public:
+  explicit ChangingToySigner(const PublicKey& key) : key_(key) {}
+
+  PublicKey public_key() const override { return key_; }
+  Signature sign(BytesView message) const override {
+    return toy_signature(key_, message, digest(encode(++count_)).view());
+  }
+
+ private:
+  PublicKey key_;
+  mutable std::atomic<std::uint64_t> count_ = 0;
+};
 
 class ToySigner final : public Signer {
  public:
@@ -93,7 +123,9 @@ class ToySigner final : public Signer {
 class ToyVerifier final : public Verifier {
  public:
   bool verify(const PublicKey& key, BytesView message, const Signature& signature) const override {
-    return has_algorithm(key, Algorithm::toy) && toy_signature(key, message) == signature;
+    return algorithm_of(key) == Algorithm::toy &&
+           (toy_signature(key, message) == signature ||
+            toy_signature(key, message, signature.view().first(Hash::kSize)) == signature);
   }
 };
 
@@ -118,8 +150,8 @@ bool Verifier::verify_object(const PublicKey& key, ObjectType type, const ChainI
 }
 
 const Verifier& verifier() {
-  static const Ed25519Verifier verifier;
-  return verifier;
+  static const SuiteVerifier of_suite;
+  return of_suite;
 }
 
 Signature Signer::sign_object(ObjectType type, const ChainId& chain, Epoch epoch,
@@ -128,6 +160,7 @@ Signature Signer::sign_object(ObjectType type, const ChainId& chain, Epoch epoch
 }
 
 std::unique_ptr<Signer> make_signer(const Secret& seed) {
+  if (suite() == Suite::sm) return std::make_unique<Sm2Signer>(seed);
   return std::make_unique<Ed25519Signer>(seed);
 }
 
@@ -141,9 +174,13 @@ std::unique_ptr<Signer> make_toy_signer(std::uint64_t seed) {
   return std::make_unique<ToySigner>(seed);
 }
 
+std::unique_ptr<Signer> make_changing_toy_signer(const PublicKey& key) {
+  return std::make_unique<ChangingToySigner>(key);
+}
+
 const Verifier& toy_verifier() {
-  static const ToyVerifier verifier;
-  return verifier;
+  static const ToyVerifier toy;
+  return toy;
 }
 
 }  // namespace baolian::crypto

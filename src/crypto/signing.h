@@ -1,4 +1,4 @@
-/// Signatures. Every signed object of the system uses Ed25519 over the same 81 bytes (RULES.md M1):
+/// Signatures: Ed25519 or SM2. Every signed object has the same 81 bytes (RULES.md M1):
 ///
 /// | offset | bytes | content |
 /// |---|---|---|
@@ -6,7 +6,7 @@
 /// | 8 | 1 | object type |
 /// | 9 | 32 | chain_id |
 /// | 41 | 8 | epoch, little-endian, 0 for objects without an epoch |
-/// | 49 | 32 | SHA-256 of the canonical body |
+/// | 49 | 32 | hash of the canonical body |
 #pragma once
 
 #include <array>
@@ -18,10 +18,6 @@
 #include "crypto/secret.h"
 
 namespace baolian::crypto {
-
-/// First byte of every key. It names the algorithm, so that other algorithms need no new key
-/// format.
-enum class Algorithm : std::uint8_t { ed25519 = 1, x25519 = 2, toy = 0x7F /* simulator only */ };
 
 /// The type of a signed object. The numbers are part of the format and never change.
 enum class ObjectType : std::uint8_t {
@@ -52,7 +48,7 @@ constexpr auto enum_names(ObjectType) {
 inline constexpr std::size_t kSignedBytes = 81;
 using SignedBytes = std::array<std::uint8_t, kSignedBytes>;
 
-/// The bytes that are signed. `body_hash` is the SHA-256 of the canonical body.
+/// The bytes that are signed. `body_hash` is the hash of the canonical body.
 SignedBytes signed_bytes(ObjectType type, const ChainId& chain, Epoch epoch, const Hash& body_hash);
 
 /// Checks signatures. The simulator replaces the production implementation by a cheap hash.
@@ -68,10 +64,12 @@ class Verifier {
                      const Hash& body_hash, const Signature& signature) const;
 };
 
-/// The production verifier: Ed25519 by libsodium. It remembers recent valid signatures.
+/// The production verifier. It refuses keys of the other suite, and remembers recent valid
+/// signatures.
 const Verifier& verifier();
 
-/// Owns a signing key. Signing the same message again gives the same signature. Thread-safe.
+/// Owns a signing key. Thread-safe. Signing a message again may give another signature: identify a
+/// thing by its body, and repeat stored bytes.
 class Signer {
  public:
   virtual ~Signer() = default;
@@ -82,7 +80,7 @@ class Signer {
                         const Hash& body_hash) const;
 };
 
-/// An Ed25519 signer for a 32-byte seed. Requires: seed.size() == 32.
+/// Requires: seed.size() == 32.
 std::unique_ptr<Signer> make_signer(const Secret& seed);
 
 /// A random 32-byte seed.
@@ -92,6 +90,8 @@ Secret new_seed();
 /// about a microsecond, and the public key suffices to forge it. The keys have Algorithm::toy,
 /// which verifier() refuses.
 std::unique_ptr<Signer> make_toy_signer(std::uint64_t seed);
+/// A signer for a toy key whose signatures differ each time, as those of SM2 do.
+std::unique_ptr<Signer> make_changing_toy_signer(const PublicKey& key);
 const Verifier& toy_verifier();
 
 }  // namespace baolian::crypto

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <utility>
 
 #include "crypto/hash.h"
 #include "crypto/signing.h"
@@ -16,10 +17,6 @@ constexpr std::int16_t kUtcOffsetMinMinutes = -12 * 60;
 constexpr std::int16_t kUtcOffsetMaxMinutes = 14 * 60;
 
 Error invalid_genesis(std::string what) { return fail(Errc::genesis_invalid, std::move(what)); }
-
-std::uint8_t algorithm_byte(crypto::Algorithm algorithm) {
-  return static_cast<std::uint8_t>(algorithm);
-}
 
 /// Names appear in the sentences of evidence. They must not contain characters that begin a line or
 /// change the writing direction (U+2028..202E, U+2066..2069). Requires: UTF-8.
@@ -60,11 +57,12 @@ Result<void> check_chain_fields(const Genesis& genesis) {
                                    [](char c) { return c >= 'A' && c <= 'Z'; });
   if (!is_code) return invalid_genesis("currency must be three capital letters of ISO 4217");
   if (genesis.minor_digits > 4) return invalid_genesis("minor_digits must be at most 4");
-  if (genesis.hash_algorithm != 1) return invalid_genesis("hash_algorithm must be 1 (SHA-256)");
-  if (genesis.signature_algorithm != algorithm_byte(crypto::Algorithm::ed25519) &&
-      genesis.signature_algorithm != algorithm_byte(crypto::Algorithm::toy)) {
-    return invalid_genesis("signature_algorithm must be 1 (Ed25519)");
+  const auto suite = suite_of(genesis);
+  if (!suite) {
+    return invalid_genesis(
+        "hash_algorithm and signature_algorithm must be 1 and 1, or 2 and 3 for the suite sm");
   }
+  if (*suite != crypto::suite()) return invalid_genesis("the genesis is of the other suite");
   if (genesis.subject_id_scheme != (genesis.evaluators.empty() ? 0 : 1)) {
     return invalid_genesis("subject_id_scheme must be 1 with evaluators, and 0 without them");
   }
@@ -106,6 +104,9 @@ Result<void> check_epoch(const Genesis& genesis) {
                            std::to_string(crypto::kProtocolVersionMax) +
                            ": this program executes no other; install a newer one");
   }
+  if (epoch.protocol_version < crypto::facts_of(crypto::suite()).protocol_version_min) {
+    return invalid_genesis("protocol_version is too low for this suite");
+  }
   if (epoch.log_window == 0) return invalid_genesis("log_window must be at least 1");
   if (epoch.in_flight_max == 0 || epoch.in_flight_max > epoch.log_window) {
     return invalid_genesis("in_flight_max must be between 1 and log_window");
@@ -142,8 +143,8 @@ bool combines_administrators(const Member& member) {
 
 Result<void> check_member(const Institution& institution, const Member& member) {
   const std::string who = "member " + member.id.hex() + " ";
-  if (member.encryption_key.bytes[0] != algorithm_byte(crypto::Algorithm::x25519)) {
-    return invalid_genesis(who + "needs an encryption key of algorithm 2 (X25519)");
+  if (!crypto::is_encryption_key(member.encryption_key)) {
+    return invalid_genesis(who + "needs an encryption key of the network's suite");
   }
   if (!(member.valid_from < member.valid_to)) {
     return invalid_genesis(who + "must be valid from before it is valid to");
@@ -180,7 +181,7 @@ struct Seen {
 
 Result<void> check_key(const Genesis& genesis, const PublicKey& key, const std::string& who,
                        Seen& seen) {
-  if (key.bytes[0] != genesis.signature_algorithm) {
+  if (crypto::algorithm_of(key) != crypto::Algorithm{genesis.signature_algorithm}) {
     return invalid_genesis(who + "has a signing key of another algorithm than signature_algorithm");
   }
   if (!seen.keys.insert(key).second) {
@@ -269,6 +270,18 @@ Result<void> check_subject_keys(const Genesis& genesis) {
 }
 
 }  // namespace
+
+std::optional<crypto::Suite> suite_of(const Genesis& genesis) {
+  const auto suite = crypto::suite_signing_with(crypto::Algorithm{genesis.signature_algorithm});
+  const bool is_pair = suite && crypto::facts_of(*suite).hash_algorithm == genesis.hash_algorithm;
+  return is_pair ? suite : std::nullopt;
+}
+
+void set_selected_suite(Genesis& genesis) {
+  const crypto::SuiteFacts& facts = crypto::facts_of(crypto::suite());
+  genesis.hash_algorithm = facts.hash_algorithm;
+  genesis.signature_algorithm = std::to_underlying(facts.signing);
+}
 
 ChainId chain_id_of(const Genesis& genesis) {
   return ChainId::from(crypto::digest(encode(genesis)).view());

@@ -7,6 +7,7 @@
 
 #include "core/codec.h"
 #include "core/ids.h"
+#include "crypto/suite.h"
 #include "crypto/validator_set.h"
 
 namespace baolian::ledger {
@@ -67,8 +68,8 @@ struct Member {
   FIELDS(Member){
       FIELD(id, "random; says nothing about the person"),
       FIELD(kind, "person or system"),
-      FIELD(signing_key, "Ed25519"),
-      FIELD(encryption_key, "X25519"),
+      FIELD(signing_key, "of the suite"),
+      FIELD(encryption_key, "of the suite"),
       FIELD(roles, set_of(16), "what the member may do"),
       FIELD(valid_from, "first block time, ms"),
       FIELD(valid_to, "block time from which it no longer holds, ms"),
@@ -85,7 +86,7 @@ struct Node {
   bool votes = false;   ///< validator or observer
 
   FIELDS(Node){
-      FIELD(consensus_key, "Ed25519; identifies the node"),
+      FIELD(consensus_key, "identifies the node"),
       FIELD(tls_pin, "SHA-256 of the certificate's SubjectPublicKeyInfo"),
       FIELD(address, at_most(255), "host:port of the peer mesh"),
       FIELD(votes, "validator (1) or observer (0)"),
@@ -130,10 +131,10 @@ struct Genesis {
   std::int16_t utc_offset_minutes = 480;  ///< fixed offset for civil dates; 480 is +08:00
   std::string currency = "CNY";           ///< ISO 4217
   std::uint8_t minor_digits = 2;
-  std::uint8_t hash_algorithm = 1;       ///< 1 = SHA-256
-  std::uint8_t signature_algorithm = 1;  ///< 1 = Ed25519
-  crypto::EpochRecord epoch;             ///< epoch 0, with all parameters
-  std::uint8_t subject_id_scheme = 0;    ///< 0 = HMAC-SHA256 with key files, 1 = evaluators
+  std::uint8_t hash_algorithm = 1;
+  std::uint8_t signature_algorithm = 1;
+  crypto::EpochRecord epoch;           ///< epoch 0, with all parameters
+  std::uint8_t subject_id_scheme = 0;  ///< 0 = HMAC with key files, 1 = evaluators
   std::vector<KeyCheck> subject_key_checks;
   Hash invoice_tag_check;
   Hash day_tag_check;
@@ -149,10 +150,10 @@ struct Genesis {
       FIELD(utc_offset_minutes, "civil zone of the chain, a fixed offset"),
       FIELD(currency, between(3, 3), "ISO 4217 code"),
       FIELD(minor_digits, "digits after the decimal point"),
-      FIELD(hash_algorithm, "1 = SHA-256"),
-      FIELD(signature_algorithm, "1 = Ed25519"),
+      FIELD(hash_algorithm, "1 = SHA-256, 2 = SM3"),
+      FIELD(signature_algorithm, "1 = Ed25519, 3 = SM2"),
       FIELD(epoch, "EPOCH record of epoch 0"),
-      FIELD(subject_id_scheme, "0 = HMAC-SHA256 with key files, 1 = evaluators"),
+      FIELD(subject_id_scheme, "0 = HMAC with key files, 1 = evaluators"),
       FIELD(subject_key_checks, set_of(1000), "one per audience"),
       FIELD(invoice_tag_check, "check value of the invoice-tag key"),
       FIELD(day_tag_check, "check value of the day-tag key"),
@@ -165,6 +166,10 @@ struct Genesis {
   ADDED_FIELD(evaluators, between(3, 3), "the evaluator of pseudonyms in each place");
 };
 
+/// nullopt if its two algorithms are of no suite.
+std::optional<crypto::Suite> suite_of(const Genesis& genesis);
+/// Sets the two algorithms of a new genesis.
+void set_selected_suite(Genesis& genesis);
 ChainId chain_id_of(const Genesis& genesis);
 /// Checks the rules of docs/spec/formats.md, section 4 ("A genesis is valid if"). Toy keys of the
 /// simulator are accepted too. Returns: Errc::genesis_invalid, which says what to correct.

@@ -19,6 +19,7 @@ std::string genesis_to_json(const Genesis& genesis);
 /// Reads a genesis file of at most kGenesisJsonBytesMax in any layout and applies check_genesis().
 /// Returns: Errc::bad_json and the other errors of from_json_form, with the place;
 /// Errc::limit_exceeded; Errc::genesis_invalid.
-Result<Genesis> genesis_from_json(std::string_view text);
+/// Selects its suite, and returns the error of crypto::select_suite(), which names `source`.
+Result<Genesis> genesis_from_json(std::string_view text, std::string_view source = "the genesis");
 
 }  // namespace baolian::ledger

@@ -20,7 +20,7 @@ inline constexpr std::uint8_t kNodePrefix = 0x01;
 /// Makes an Errc::bad_proof, for proofs of this tree, the state tree and logs.
 Error bad_proof(const char* what);
 
-/// Root of the empty tree: SHA-256 of nothing (RFC 9162 2.1.1).
+/// Root of the empty tree: hash of nothing (RFC 9162 2.1.1).
 Hash empty_merkle_root();
 Hash merkle_leaf_hash(BytesView leaf);
 Hash merkle_node_hash(const Hash& left, const Hash& right);

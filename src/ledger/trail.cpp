@@ -11,8 +11,9 @@ Error invalid_trail(std::string what) { return fail(Errc::evidence_invalid, std:
 
 /// Whether all validators of a record have keys of the genesis' signature algorithm.
 bool has_keys_of(const crypto::EpochRecord& record, std::uint8_t algorithm) {
-  return std::all_of(record.validators.begin(), record.validators.end(),
-                     [&](const PublicKey& key) { return key.bytes[0] == algorithm; });
+  return std::all_of(record.validators.begin(), record.validators.end(), [&](const PublicKey& key) {
+    return crypto::algorithm_of(key) == crypto::Algorithm{algorithm};
+  });
 }
 
 }  // namespace

@@ -25,8 +25,7 @@ Hash hash_of(const TxId& id) { return Hash::from(id.view()); }
 
 bool is_signing_algorithm(const PublicKey& key) {
   // Accept the simulator's algorithm here; the production verifier rejects its keys.
-  const auto algorithm = static_cast<crypto::Algorithm>(key.bytes[0]);
-  return algorithm == crypto::Algorithm::ed25519 || algorithm == crypto::Algorithm::toy;
+  return crypto::suite_signing_with(crypto::algorithm_of(key)) == crypto::suite();
 }
 
 }  // namespace

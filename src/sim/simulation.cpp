@@ -33,13 +33,25 @@ std::uint16_t protocol_of(const SimulationConfig& config) {
   return config.has_emergency && config.seed % 2 == 1 ? 3 : 2;
 }
 
+World world_of(const SimulationConfig& config, std::uint64_t seed) {
+  World out =
+      make_world(config.validators, config.observers, seed, config.consensus, protocol_of(config));
+  if (!config.has_changing_signatures) return out;
+  const auto replace = [](std::shared_ptr<const crypto::Signer>& signer) {
+    signer = crypto::make_changing_toy_signer(signer->public_key());
+  };
+  for (auto& signer : out.node_signers) replace(signer);
+  for (Sender& sender : out.senders) replace(sender.signer);
+  for (Administrator& administrator : out.administrators) replace(administrator.signer);
+  return out;
+}
+
 class Simulation {
  public:
   explicit Simulation(const SimulationConfig& config)
       : config_(config),
         prng_(config.seed),
-        world_(make_world(config.validators, config.observers, prng_.next(), config.consensus,
-                          protocol_of(config))),
+        world_(world_of(config, prng_.next())),
         stage_(world_, prng_.fork(1), config.trace),
         swarm_(draw_swarm(prng_, limits_of(config))),
         faults_(swarm_, stage_, prng_.fork(3)) {
@@ -270,6 +282,7 @@ std::string repeating_command(const SimulationConfig& config) {
   if (config.consensus == crypto::ConsensusKind::raft) out += " --consensus raft";
   if (config.is_governed) out += " --governance";
   if (config.has_emergency) out += " --emergency";
+  if (config.has_changing_signatures) out += " --changing-signatures";
   if (config.epochs) out += " --epochs " + std::to_string(*config.epochs);
   if (config.conditions) out += " --conditions " + std::string(enum_name(*config.conditions));
   if (config.cut.step > 0) {

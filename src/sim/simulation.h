@@ -39,6 +39,7 @@ struct SimulationConfig {
   bool is_governed = false;
   /// With is_governed: after the faults, more validators are lost than the network tolerates.
   bool has_emergency = false;
+  bool has_changing_signatures = false;
   bool counts_costs = false;  ///< in the phase with faults, which should then be calm
   TraceOptions trace{};
 };

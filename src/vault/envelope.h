@@ -32,11 +32,11 @@ struct WrapContent {
       FIELD(record_version, "record version, from 1"),
       FIELD(data_key, "key of the secretstream"),
       FIELD(salt, "salt of the commitment"),
-      FIELD(plaintext_hash, "SHA-256 of the plaintext"),
+      FIELD(plaintext_hash, "hash of the plaintext"),
   };
 };
 
-/// H("record" || record id || u32 version || salt || SHA-256(plaintext) || SHA-256(ciphertext)).
+/// H("record" || record id || u32 version || salt || H(plaintext) || H(ciphertext)).
 Commitment record_commitment(const contracts::RecordRef& record, const Salt& salt,
                              const Hash& plaintext_hash, const Hash& ciphertext_hash);
 
@@ -74,7 +74,7 @@ Result<crypto::Secret> open_record(PlaintextPermit permit, const contracts::Reco
                                    BytesView wrap_content);
 
 /// H("wrap" || bytes): the hash by which a release identifies the sealed wrap. It identifies the
-/// ciphertext by plain SHA-256, like the commitment.
+/// ciphertext by its plain hash, like the commitment.
 Hash delivery_hash(BytesView bytes);
 
 }  // namespace baolian::vault

@@ -1,4 +1,4 @@
-/// Keyed pseudonyms and tags, scheme 0: HMAC-SHA256. Only institutions that may derive them get the
+/// Keyed pseudonyms and tags, scheme 0: HMAC. Only institutions that may derive them get the
 /// key files. An 18-digit id can be found by enumeration, so it is never hashed without a key.
 ///
 /// | value | key | input |

@@ -60,8 +60,8 @@ export const TEMPLATES = new Map([
     zh: '回答：该交易整体被拒绝，代码 {code}，其中任何操作均未生效。',
   }],
   [25, {
-    en: 'Answer: a value of {bytes} bytes with SHA-256 {hash}.',
-    zh: '回答：值为 {bytes} 字节，SHA-256 为 {hash}。',
+    en: 'Answer: a value of {bytes} bytes with {algorithm} {hash}.',
+    zh: '回答：值为 {bytes} 字节，{algorithm} 为 {hash}。',
   }],
   [26, {
     en: 'Answer: the key was absent.',

@@ -30,8 +30,8 @@ export const TEMPLATES_2 = new Map([
     zh: '证明内容：整个交易，被链拒绝：{reason}。',
   }],
   [106, {
-    en: 'Proved: a value in the chain\'s state, {bytes} bytes with SHA-256 {hash}.',
-    zh: '证明内容：链状态中的一个值，{bytes} 字节，SHA-256 为 {hash}。',
+    en: 'Proved: a value in the chain\'s state, {bytes} bytes with {algorithm} {hash}.',
+    zh: '证明内容：链状态中的一个值，{bytes} 字节，{algorithm} 为 {hash}。',
   }],
   [107, {
     en: 'Proved: the chain\'s state has no value under this key.',

@@ -12,6 +12,7 @@
 #include "bench/jrt0193.h"
 #include "bench/profile.h"
 #include "bench/rounded.h"
+#include "crypto/suite.h"
 #include "node/runtime/base/version.h"
 
 namespace baolian::bench {
@@ -102,6 +103,7 @@ json settings_json(const Settings& settings) {
           {"validators", settings.validators},
           {"observers", settings.observers},
           {"consensus", std::string(enum_name(settings.consensus))},
+          {"suite", enum_name(crypto::suite())},
           {"ops_per_tx", signs_itself(settings) ? json(settings.ops_per_tx) : json(nullptr)},
           {"tx_per_call", settings.tx_per_call},
           {"persons_per_call",
@@ -249,7 +251,7 @@ json report(const Settings& settings, const Measured& measured) {
           // What a faster figure could be bought with. None of it can be switched off.
           {"guarantees",
            {{"fsync", "every vote rides on an fdatasync of the consensus log"},
-            {"signatures", "Ed25519 of each transaction, checked by every validator"},
+            {"signatures", "of each transaction, checked by every validator"},
             {"executed", "by every node before it answers"},
             {"answered", "with the height that a certificate of the validators covers"}}},
           {"machine", machine()},

@@ -34,6 +34,7 @@
 #include "cli/runtime/removed_names.h"
 #include "cli/runtime/sender_commands.h"
 #include "cli/runtime/short_ids.h"
+#include "cli/runtime/suite_option.h"
 #include "cli/runtime/task_commands.h"
 #include "cli/runtime/terminal.h"
 #include "crypto/random.h"
@@ -136,6 +137,7 @@ int run(int argc, char** argv) {
   app.add_option("--evidence-version", context.evidence_version,
                  "with --prove: an earlier version of the file, for a recipient's older program")
       ->check(CLI::Range(1, int{baolian::ledger::kEvidenceVersionMax}));
+  baolian::cli::add_suite_option(app, context);
   app.require_subcommand(1);
   app.fallthrough();
 

@@ -73,7 +73,7 @@ struct ViewChangeReference {
   friend auto operator<=>(const ViewChangeReference&, const ViewChangeReference&) = default;
   FIELDS(ViewChangeReference){
       FIELD(sender, "who sent the VIEW-CHANGE"),
-      FIELD(message_hash, "SHA-256 of its body"),
+      FIELD(message_hash, "hash of its body"),
   };
 };
 
@@ -101,7 +101,7 @@ struct NewView {
   FIELDS(NewView){
       FIELD(view, "view to be entered"),
       FIELD(view_changes, set_of(127), "the Q view changes"),
-      FIELD(proposals_hash, "SHA-256 of the canonical Proposals"),
+      FIELD(proposals_hash, "hash of the canonical Proposals"),
   };
 };
 

@@ -14,7 +14,7 @@ namespace baolian::consensus::pbft {
 struct HeldViewChange {
   ValidatorIndex sender = 0;
   ViewChange message;
-  Hash message_hash;  ///< SHA-256 of its body
+  Hash message_hash;  ///< hash of its body
   SharedBytes bytes;  ///< the envelope as received
 };
 using SharedViewChange = std::shared_ptr<const HeldViewChange>;

@@ -84,9 +84,10 @@ Code replace_member_keys(ledger::StateOverlay& state, const MemberKeyChange& cha
   auto member = find_member(state, change.institution, change.member);
   if (!member) return Code::member_unknown;
   if (is_key_taken(state, change.signing_key)) return Code::key_taken;
-  const bool has_algorithms =
-      change.signing_key.bytes[0] == member->member.signing_key.bytes[0] &&
-      change.encryption_key.bytes[0] == member->member.encryption_key.bytes[0];
+  const bool has_algorithms = crypto::algorithm_of(change.signing_key) ==
+                                  crypto::algorithm_of(member->member.signing_key) &&
+                              crypto::algorithm_of(change.encryption_key) ==
+                                  crypto::algorithm_of(member->member.encryption_key);
   if (!has_algorithms) return Code::change_invalid;
   MemberState old = *member;
   old.member.valid_to = std::min(old.member.valid_to, old_key_until);

@@ -82,8 +82,8 @@ struct MemberKeyChange {
   FIELDS(MemberKeyChange){
       FIELD(institution, "of the member"),
       FIELD(member, "whose keys are replaced"),
-      FIELD(signing_key, "new Ed25519 key"),
-      FIELD(encryption_key, "new X25519 key"),
+      FIELD(signing_key, "new key, of the suite"),
+      FIELD(encryption_key, "new key, of the suite"),
   };
 };
 
@@ -229,8 +229,8 @@ struct MembershipRotateKey {
 
   FIELDS(MembershipRotateKey){
       FIELD(member, "of the sender's institution"),
-      FIELD(signing_key, "new Ed25519 key"),
-      FIELD(encryption_key, "new X25519 key"),
+      FIELD(signing_key, "new key, of the suite"),
+      FIELD(encryption_key, "new key, of the suite"),
       FIELD(stolen, "1: the old key ends with this block"),
   };
 };

@@ -99,7 +99,7 @@ struct RecordsRelease {
   GrantId grant;
   Commitment commitment;  ///< of the granted version, as registered
   Hash wrap_hash;         ///< H("wrap" || sealed wrap)
-  Hash ciphertext_hash;   ///< SHA-256 of the ciphertext; also part of the commitment
+  Hash ciphertext_hash;   ///< hash of the ciphertext; also part of the commitment
   MemberId vault;
   Journal journal;
 
@@ -107,7 +107,7 @@ struct RecordsRelease {
       FIELD(grant, "the grant that is fulfilled"),
       FIELD(commitment, "of the granted version, as registered"),
       FIELD(wrap_hash, "H(\"wrap\" || sealed wrap)"),
-      FIELD(ciphertext_hash, "SHA-256 of the ciphertext"),
+      FIELD(ciphertext_hash, "hash of the ciphertext"),
       FIELD(vault, "vault that releases"),
       FIELD(journal, "of that vault"),
   };
@@ -231,7 +231,7 @@ struct RecordsDeposit {
       FIELD(grant, "the released grant"),
       FIELD(claim, "claim of the grant"),
       FIELD(wrap_hash, "H(\"wrap\" || sealed wrap), as released"),
-      FIELD(ciphertext_hash, "SHA-256 of the ciphertext, as released"),
+      FIELD(ciphertext_hash, "hash of the ciphertext, as released"),
   };
 };
 

@@ -210,7 +210,9 @@ class Summary {
   void add(const StateQuestion& question) {
     const auto& value = std::get<StateProofs>(evidence_.proofs).value;
     if (value) {
-      say(106, {{"bytes", std::to_string(value->size())}, {"hash", crypto::digest(*value).hex()}});
+      say(106, {{"bytes", std::to_string(value->size())},
+                {"algorithm", std::string(crypto::facts_of(crypto::suite()).hash_name)},
+                {"hash", crypto::digest(*value).hex()}});
     } else {
       say(107);
     }

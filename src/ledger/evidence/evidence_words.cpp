@@ -128,6 +128,7 @@ struct Words {
   Sentence answer(const StateProofs& proofs) const {
     if (!proofs.value) return speaker.say(26);
     return speaker.say(25, {{"bytes", std::to_string(proofs.value->size())},
+                            {"algorithm", std::string(crypto::facts_of(crypto::suite()).hash_name)},
                             {"hash", crypto::digest(*proofs.value).hex()}});
   }
 };

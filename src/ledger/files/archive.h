@@ -73,7 +73,7 @@ struct ArchivedFrame {
   FIELDS(ArchivedFrame){
       FIELD(first, "height of its first block"),
       FIELD(offset, "where the frame begins in the file"),
-      FIELD(hash, "SHA-256 of the frame's bytes, as they stand here"),
+      FIELD(hash, "hash of the frame's bytes, as they stand here"),
   };
 };
 

@@ -159,8 +159,9 @@ void add_question(CLI::App& group, Context& context) {
   auto* command =
       group.add_subcommand("question", "What a recorded question of this institution was about");
   command->footer(
-      "For the institution's data officer and the audit administrator. SHA-256 of \"salted\", "
-      "salt\nand canonical question is the commitment on the chain.\n\n"
+      "For the institution's data officer and the audit administrator. The hash of \"salted\", "
+      "salt\nand canonical question is the commitment on the chain. `genesis show` names the "
+      "hash.\n\n"
       "Example:\n  baolian audit question --height 812 --leaf 0");
   auto height = std::make_shared<std::uint64_t>(0);
   auto leaf = std::make_shared<std::uint32_t>(0);

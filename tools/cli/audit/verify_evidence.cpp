@@ -379,8 +379,8 @@ Result<void> write_page(const ledger::EvidenceReport& report, const VerifyOption
 
 Result<ledger::Genesis> load_genesis(const std::string& path) {
   TRY(const std::string text, read_json_file(path, ledger::kGenesisJsonBytesMax));
-  auto genesis = ledger::genesis_from_json(text);
-  if (!genesis) {
+  auto genesis = ledger::genesis_from_json(text, path);
+  if (!genesis && genesis.error().code != Errc::wrong_chain) {
     return fail(genesis.error().code, path + " is no genesis file: " + genesis.error().context);
   }
   return genesis;

@@ -14,8 +14,9 @@ namespace baolian::cli {
 
 Result<node::InstitutionCard> load_card(const std::string& file) {
   TRY(const std::string text, read_json_file(file, node::kCardBytesMax));
-  auto card = node::read_card(text);
-  if (!card) return fail(card.error().code, file + ": " + card.error().context);
+  auto card = node::read_card(text, file);
+  if (!card && card.error().code != Errc::wrong_chain)
+    return fail(card.error().code, file + ": " + card.error().context);
   return card;
 }
 

@@ -74,6 +74,8 @@ json genesis_json(const ledger::Genesis& genesis) {
       {"name", genesis.name},
       {"evaluators", evaluators},
       {"chain_id", chain.hex()},
+      {"suite", enum_name(crypto::suite())},
+      {"algorithms", crypto::facts_of(crypto::suite()).all_names},
       {"fingerprint", genesis_fingerprint(genesis)},
       {"created", genesis.created.value},
       {"currency", genesis.currency},
@@ -92,7 +94,9 @@ json genesis_json(const ledger::Genesis& genesis) {
 }
 
 void print_genesis(const json& shown) {
-  print_filled(shown, "{name}\nfingerprint {fingerprint}\nchain       {chain_id}\n");
+  print_filled(shown,
+               "{name}\nfingerprint {fingerprint}\nchain       {chain_id}\n"
+               "suite       {suite}: {algorithms}\n");
   fmt::print("created     {}\ncurrency    {}, {} decimal places\ndays        {}\n",
              iso_time(number_at(shown, "created")), text_at(shown, "currency"),
              number_at(shown, "minor_digits"), zone_text(shown["utc_offset_minutes"].get<int>()));
@@ -147,7 +151,8 @@ void add_build_command(CLI::App& group, Context& context) {
       "One institution builds it and publishes its fingerprint. The same files and options, in "
       "any\n"
       "order, give the same file.\n\n"
-      "Agree on the options first. No vote changes consensus, currency or time zone.\n\n"
+      "Agree on the options first. No vote changes consensus, currency or time zone.\n"
+      "The suite is that of the public key files.\n\n"
       "Examples:\n"
       "  baolian genesis build cards/*.card.json --name 'Health claims'\n"
       "  baolian genesis build cards/*.card.json --name 'Health claims' --currency USD \\\n"
@@ -195,13 +200,11 @@ void add_genesis_show_command(CLI::App& group, Context& context) {
 Result<json> adopt(const std::string& file, const std::string& directory,
                    const std::optional<std::string>& published) {
   TRY(const std::string text, read_json_file(file, ledger::kGenesisJsonBytesMax));
-  if (published) {
-    TRY(const ledger::Genesis given, ledger::genesis_from_json(text));
-    if (!is_same_fingerprint(*published, genesis_fingerprint(given))) {
-      return fail(Errc::bad_argument, file +
-                                          " has another fingerprint. Check what you typed; if it "
-                                          "is right, tell the publisher and do not use the file");
-    }
+  TRY(const ledger::Genesis given, ledger::genesis_from_json(text, file));
+  if (published && !is_same_fingerprint(*published, genesis_fingerprint(given))) {
+    return fail(Errc::bad_argument, file +
+                                        " has another fingerprint. Check what you typed; if it "
+                                        "is right, tell the publisher and do not use the file");
   }
   TRY(const ledger::Genesis genesis, node::adopt_genesis(directory, text));
   json out = genesis_json(genesis);

@@ -12,6 +12,7 @@
 #include "cli/consortium/storage_key.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/suite_option.h"
 #include "contracts/calendar.h"
 #include "formats/input/table.h"
 #include "ledger/genesis_json.h"
@@ -65,6 +66,7 @@ std::string passphrase_option(const std::string& administrator) {
 }
 
 Result<json> new_keys(const KeysNewOptions& options) {
+  forget_suite_of_profile();
   node::NewInstitution wanted = options.wanted;
   TRY(wanted.plan.kinds, parse_kinds(options.kinds));
   wanted.plan.votes = !options.observes;
@@ -80,11 +82,13 @@ Result<json> new_keys(const KeysNewOptions& options) {
   };
   if (!options.joins.empty()) {
     TRY(wanted.genesis_json, read_json_file(options.joins, ledger::kGenesisJsonBytesMax));
+    TRY(ledger::genesis_from_json(wanted.genesis_json, options.joins));
   }
   TRY(const node::InstitutionFiles files, node::create_institution(wanted));
   return json{{"institution", files.card.institution.id.hex()},
               {"name", files.card.institution.name},
               {"region", files.card.institution.region},
+              {"suite", enum_name(crypto::suite())},
               {"card", files.card_file},
               {"fingerprint", node::spoken_fingerprint(node::card_hash(files.card))},
               {"mesh", files.card.institution.nodes.front().address},
@@ -97,7 +101,7 @@ void print_new_keys(json made) {
   if (made["mesh"] == "") made["mesh"] = "no open port: the node only dials";
   print_filled(made,
                "keys of     {name}, region {region}\nmesh        {mesh}\nAPI         {api}\n"
-               "public keys {card}\nfingerprint {fingerprint}\n\n"
+               "suite       {suite}\npublic keys {card}\nfingerprint {fingerprint}\n\n"
                "Send the public key file to the other institutions. All else in this directory is "
                "secret.\n");
 }
@@ -160,6 +164,8 @@ void add_new_command(CLI::App& group, Context& context) {
       "Run it on a machine of the institution. It makes the keys of the node and of three\n"
       "administrators: security, system and compliance. Each types a passphrase that is not\n"
       "stored. Employees make their own keys later, with `member new`.\n\n"
+      "For a network with SM2, SM3 and SM4, each founder adds --suite sm. With --joins, the\n"
+      "genesis names the suite.\n\n"
       "Examples:\n"
       "  baolian keys new hospital-a --short-name hospital-a --name 'First Hospital' \\\n"
       "    --kind hospital --region 330200 --provider-code H33020000001 --host 192.0.2.11\n"
@@ -264,7 +270,7 @@ Result<json> show_keys_file(const std::string& path, const std::string& passphra
   // The first byte of a keystore is its format version.
   if (text.empty() || text.front() == '\1') return show_keystore(path, passphrase_file);
   TRY(const std::string card_text, read_json_file(path, node::kCardBytesMax));
-  TRY(const node::InstitutionCard card, node::read_card(card_text));
+  TRY(const node::InstitutionCard card, node::read_card(card_text, path));
   return card_json(card);
 }
 

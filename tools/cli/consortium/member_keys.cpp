@@ -80,8 +80,7 @@ Result<MemberRequest> make_member(const Profile& like, const NewMember& wanted) 
   TRY(const std::string passphrase_file,
       node::write_member_keystore(wanted.files, keys.signing, keys.encryption, cost,
                                   own ? &*own : nullptr));
-  nlohmann::json profile = {{"version", 1},
-                            {"institution", like.institution.hex()},
+  nlohmann::json profile = {{"institution", like.institution.hex()},
                             {"institution_name", like.institution_name},
                             {"member", out.member.id.hex()},
                             {"api", "https://" + like.host + ":" + std::to_string(like.port)},
@@ -90,7 +89,7 @@ Result<MemberRequest> make_member(const Profile& like, const NewMember& wanted) 
                             {"genesis", seen_from(base.parent_path().string(), like.genesis_file)},
                             {"keystore", name + ".keystore"}};
   if (!passphrase_file.empty()) profile["passphrase_file"] = passphrase_file;
-  TRY(node::write_new_file(wanted.files + ".json", profile.dump(1) + "\n", 0644));
+  TRY(node::write_profile(wanted.files + ".json", std::move(profile)));
   return out;
 }
 

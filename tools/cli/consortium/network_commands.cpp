@@ -6,6 +6,7 @@
 #include "cli/consortium/founding_text.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/suite_option.h"
 #include "formats/input/table.h"
 #include "node/consortium/maintenance/network_init.h"
 
@@ -69,6 +70,7 @@ nlohmann::json to_json(const node::NetworkFiles& files) {
   }
   return {{"genesis", files.genesis_file},
           {"chain_id", files.chain_id_hex},
+          {"suite", enum_name(crypto::suite())},
           {"consensus", std::string(enum_name(files.epoch.consensus_kind))},
           {"trust", crypto::trust_words(files.epoch)},
           {"nodes", nodes},
@@ -78,6 +80,7 @@ nlohmann::json to_json(const node::NetworkFiles& files) {
 }
 
 Result<nlohmann::json> init(const InitOptions& options) {
+  forget_suite_of_profile();
   node::NetworkPlan plan = node::demo_plan(options.directory);
   plan.currency = options.currency;
   plan.utc_offset_minutes = options.utc_offset_minutes;
@@ -112,7 +115,7 @@ Result<nlohmann::json> init(const InitOptions& options) {
 }
 
 void print_network(const nlohmann::json& files) {
-  print_filled(files, "chain {chain_id}\ngenesis {genesis}\n{trust}\n\n");
+  print_filled(files, "chain {chain_id}\ngenesis {genesis}\nsuite {suite}\n{trust}\n\n");
   input::Table table({{"node"}, {"institution"}, {"role"}, {"API"}, {"start with"}});
   for (const auto& node : files["nodes"]) {
     table.add_row({text_at(node, "slug"), text_at(node, "name"),
@@ -143,9 +146,11 @@ void add_network_commands(CLI::App& app, Context& context) {
       "--consensus cannot be changed later. pbft tolerates crashes and lies of less than a third "
       "of\n"
       "the validators; raft tolerates crashes of less than half of them, but no dishonest one.\n\n"
+      "--suite sm gives the network SM2, SM3 and SM4. It cannot be changed later either.\n\n"
       "Examples:\n"
       "  baolian network init demo-network --fast-keystores\n"
       "  baolian network init one-trust --consensus raft --fast-keystores\n"
+      "  baolian network init national --suite sm --fast-keystores\n"
       "  baolian network init for-bench --departments 4 --fast-keystores\n"
       "  baolian network init impatient --parameter countersign_silence_ms=60000\n"
       "  baolian network init net --currency USD \\\n"

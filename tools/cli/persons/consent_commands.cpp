@@ -239,9 +239,10 @@ void add_form(CLI::App& group, Context& context) {
   add_command<v1::ShowConsentForm>(
       group, context,
       {"form", "The form that a consent's commitment is of",
-       "For a court: SHA-256 of \"salted\", salt and canonical form is the commitment on the\n"
+       "For a court: the hash of \"salted\", salt and canonical form is the commitment on the\n"
        "chain. The salt is such a hash too, of \"salted\", taker_salt and the key of the employee\n"
        "who took the form down. Only a node that took the form down or attested it keeps it.\n"
+       "`genesis show` names the hash.\n"
        "For a revocation, a withdrawal or a review give its commitment, which --json audit staff\n"
        "shows.\n\nExample:\n"
        "  baolian consent form 5f3c…"},

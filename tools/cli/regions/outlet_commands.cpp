@@ -26,6 +26,7 @@ struct NewOutletOptions {
 };
 
 Result<json> new_outlet(const NewOutletOptions& options) {
+  TRY(const ledger::Genesis genesis, read_genesis(options.genesis));
   const crypto::Secret seed = crypto::new_seed();
   OutletCard card = options.card;
   card.key = crypto::make_signer(seed)->public_key();
@@ -33,7 +34,6 @@ Result<json> new_outlet(const NewOutletOptions& options) {
   TRY(node::parse_host_port(options.office));
   const auto fingerprint = Hash::from_hex_text(options.fingerprint);
   if (!fingerprint) return fail(Errc::bad_argument, "--fingerprint must be 64 hexadecimal digits");
-  TRY(const ledger::Genesis genesis, read_genesis(options.genesis));
   TRY(node::check_new_directory(options.folder));
 
   TRY(node::make_directories(options.folder));
@@ -42,8 +42,7 @@ Result<json> new_outlet(const NewOutletOptions& options) {
       node::write_member_keystore(base, seed, crypto::new_seed(),
                                   crypto::Keystore::Cost::interactive, nullptr));
   TRY(write_text_file(options.folder + "/genesis.json", ledger::genesis_to_json(genesis)));
-  const json profile = {{"version", 1},
-                        {"institution", InstitutionId{}.hex()},
+  const json profile = {{"institution", InstitutionId{}.hex()},
                         {"institution_name", card.name},
                         {"member", node::outlet_member_id(card.key).hex()},
                         {"api", "https://" + options.office},
@@ -52,7 +51,7 @@ Result<json> new_outlet(const NewOutletOptions& options) {
                         {"genesis", "genesis.json"},
                         {"keystore", "outlet.keystore"},
                         {"passphrase_file", passphrase_file}};
-  TRY(write_text_file(base + ".json", profile.dump(1) + "\n"));
+  TRY(node::write_profile(base + ".json", profile));
   TRY(write_form(base + ".card.json", card));
   return json{{"profile", base + ".json"}, {"card", base + ".card.json"}, {"key", card.key.hex()}};
 }

@@ -305,7 +305,7 @@ Result<std::string> read_json_file(const std::string& path, std::size_t bytes_ma
 
 Result<ledger::Genesis> read_genesis(const std::string& path) {
   TRY(const std::string text, read_json_file(path, ledger::kGenesisJsonBytesMax));
-  return ledger::genesis_from_json(text);
+  return ledger::genesis_from_json(text, path);
 }
 
 Result<void> write_text_file(const std::string& path, std::string_view text, Readers readers) {
@@ -333,7 +333,7 @@ Result<void> write_text_file(const std::string& path, std::string_view text, Rea
 
 void stop_for_task(json task) { stopped_task = std::move(task); }
 
-Result<Profile> load_profile(const std::string& path) {
+Result<Profile> read_profile(const std::string& path) {
   if (path.empty()) {
     return fail(Errc::config_invalid,
                 "name a profile with --profile FILE or in BAOLIAN_PROFILE; `baolian network init` "
@@ -344,6 +344,12 @@ Result<Profile> load_profile(const std::string& path) {
   if (!object.is_object()) return fail(Errc::config_invalid, "the profile is no JSON object");
   Profile out;
   out.path = path;
+  if (object.contains("suite")) {
+    TRY(const std::string name, text_member(object, "suite"));
+    const auto suite = enum_from_name<crypto::Suite>(name);
+    if (!suite) return fail(Errc::config_invalid, "the profile's 'suite' must be default or sm");
+    out.suite = *suite;
+  }
   TRY(id_member(object, "institution", out.institution));
   TRY(out.institution_name, text_member(object, "institution_name"));
   TRY(id_member(object, "member", out.member));
@@ -366,6 +372,12 @@ Result<Profile> load_profile(const std::string& path) {
     TRY(const std::string passphrase, text_member(object, "passphrase_file"));
     out.passphrase_file = beside(path, passphrase);
   }
+  return out;
+}
+
+Result<Profile> load_profile(const std::string& path) {
+  TRY(Profile out, read_profile(path));
+  TRY(crypto::select_suite(out.suite, path));
   return out;
 }
 

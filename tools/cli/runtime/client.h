@@ -43,12 +43,15 @@ struct Profile {
   std::uint16_t port = 0;
   Hash fingerprint;
   ChainId chain_id;
+  crypto::Suite suite = crypto::Suite::standard;
   std::string genesis_file;
   std::string keystore_file;
   std::string passphrase_file;  ///< empty: the person types the passphrase
 };
 
 /// Returns: Errc::io_failed, bad_json, config_invalid.
+Result<Profile> read_profile(const std::string& path);
+/// The same for a profile that the command uses. Returns also: the error of crypto::select_suite().
 Result<Profile> load_profile(const std::string& path);
 
 /// An HTTPS client that signs as the profile's member.

@@ -27,7 +27,7 @@ std::set<InstitutionId> with_short_name(const Profile& own, const std::string& t
        file.increment(error)) {
     const auto& path = file->path();
     if (path.extension() != ".json" || short_name_of(path.stem().string()) != text) continue;
-    const auto profile = load_profile(path.string());
+    const auto profile = read_profile(path.string());
     if (profile && profile->chain_id == own.chain_id) out.insert(profile->institution);
   }
   return out;

@@ -27,7 +27,7 @@ struct VerifyNodeOptions {
   std::optional<vault::StorageKeys> storage_keys;
   ledger::TransactionSignatures signatures = ledger::TransactionSignatures::verified;
   std::optional<ledger::Checkpoint> checkpoint;  ///< of another node
-  const crypto::Verifier* verifier = nullptr;    ///< null: Ed25519, the algorithm of the genesis
+  const crypto::Verifier* verifier = nullptr;    ///< null: the algorithm of the genesis
 };
 
 struct VerifyNodeAnswer {

@@ -123,6 +123,7 @@ std::string ConsoleSite::config_json(bool is_demonstration) const {
   const int offset = genesis.utc_offset_minutes;
   api::json out = {{"chain_id", services_.chain.chain_id().hex()},
                    {"chain_name", genesis.name},
+                   {"suite", enum_name(crypto::suite())},
                    {"institution", services_.self.hex()},
                    {"institution_name", institution_name(services_.state(), services_.self)},
                    {"institution_kinds", own ? api::enum_list(own->kinds) : api::json::array()},

@@ -27,7 +27,7 @@ struct KeptToken {
   bool is_ended = false;
 
   FIELDS(KeptToken){
-      FIELD(hash, "SHA-256 of the token's text"),
+      FIELD(hash, "hash of the token's text"),
       FIELD(member, "the program for which it stands"),
       FIELD(name, at_most(kTextBytesMax), "for people"),
       FIELD(routes, list_of_bytes(kListMax, kTextBytesMax), "as route_name()"),

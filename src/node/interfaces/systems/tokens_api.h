@@ -12,7 +12,7 @@ struct MakeToken {
       .path = "/v1/tokens",
       /// Write a route as `GET /v1/claims/*`, and a network as `10.2.0.0/16` or as one address.
       /// Only routes with `allows_token` in `GET /v1/routes` are allowed. The node stores only the
-      /// token's SHA-256. A restore brings no tokens back, because an administrator may have ended
+      /// token's hash. A restore brings no tokens back, because an administrator may have ended
       /// them since. The chain names the token's user for an access. For other writes it names
       /// the institution, and the staff log names the user (`token use`).
       .summary = "Makes a token for a system. It is shown only once.",

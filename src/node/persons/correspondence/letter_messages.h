@@ -14,12 +14,12 @@ namespace baolian::node {
 
 /// Confirms that the letter arrived at the counter. The person gets it once this is recorded.
 struct LetterReceipt {
-  Hash text;         ///< SHA-256 of the letter that arrived
+  Hash text;         ///< hash of the letter that arrived
   MemberId member;   ///< the clerk at the counter
   std::string form;  ///< number of the form that the person signed
 
   FIELDS(LetterReceipt){
-      FIELD(text, "SHA-256 of the letter that arrived"),
+      FIELD(text, "hash of the letter that arrived"),
       FIELD(member, "who stands at the counter"),
       FIELD(form, at_most(128), "paper that the person signed"),
   };

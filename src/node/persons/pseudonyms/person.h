@@ -1,6 +1,6 @@
 /// The pseudonyms of one person, as far as a node has the secrets.
 ///
-/// | value | HMAC-SHA256 with | over |
+/// | value | HMAC with | over |
 /// |---|---|---|
 /// | policy pseudonym | the insurer's secret | "subject" |
 /// | pseudonym of the person's own key for care | the care secret | "subject" |

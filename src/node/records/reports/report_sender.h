@@ -11,7 +11,7 @@
 
 namespace baolian::node {
 
-/// RecordsReport::log. `line_hashes`: the SHA-256 of each original, one after the other.
+/// RecordsReport::log. `line_hashes`: the hash of each original, one after the other.
 Commitment commit_lines(const Salt& salt, BytesView line_hashes);
 
 /// Threads: one task calls send_due(); the other functions are safe for concurrent use.

@@ -134,6 +134,10 @@ Result<Office::State::KnownGenesis> Office::State::read_genesis(const std::strin
     }
   }
   auto genesis = ledger::genesis_from_json(file);
+  // That error would name a file of this machine.
+  if (!genesis && genesis.error().code == Errc::wrong_chain) {
+    return fail(Errc::wrong_chain, other_suite_text());
+  }
   if (!genesis) return fail(Errc::bad_argument, "genesis: " + genesis.error().context);
   return KnownGenesis{hash, std::make_shared<const ledger::Genesis>(*std::move(genesis))};
 }

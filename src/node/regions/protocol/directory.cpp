@@ -22,7 +22,9 @@ Result<void> check_office_address(const OfficeAddress& office) {
       !ledger::is_one_line(office.address) || office.address.contains('/')) {
     return directory_error("office.address must be the host:port that other regions can reach");
   }
-  if (office.key.bytes[0] != static_cast<std::uint8_t>(crypto::Algorithm::ed25519)) {
+  const auto suite = crypto::suite_signing_with(crypto::algorithm_of(office.key));
+  if (suite && *suite != crypto::suite()) return directory_error(other_suite_text());
+  if (!crypto::is_signing_key(office.key)) {
     return directory_error("office.key is no signing key; `baolian region list` there prints it");
   }
   return ok();
@@ -61,6 +63,11 @@ Result<Region> as_home(const Services& services, const Region* region) {
 }
 
 }  // namespace
+
+std::string other_suite_text() {
+  return "one region has the suite 'default' and the other has 'sm'; such regions exchange no "
+         "bills";
+}
 
 InstitutionId directory_publisher(const Services& services) {
   for (const ledger::Members& members :

@@ -23,6 +23,9 @@ struct Services;
 
 namespace baolian::node::regions {
 
+/// For a hospital or an office of the other suite: its signatures would count on this chain.
+std::string other_suite_text();
+
 struct OfficeAddress {
   std::string address = {};  ///< parse_host_port() takes it
   Hash fingerprint = {};

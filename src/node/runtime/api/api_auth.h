@@ -22,7 +22,7 @@ using ApiNonce = FixedBytes<struct ApiNonceTag, 16>;
 struct ApiRequest {
   std::string method;
   std::string target;  ///< path and query as sent
-  Hash body_hash;      ///< SHA-256 of the body, even if it is empty
+  Hash body_hash;      ///< hash of the body, even if it is empty
   TimeMs time;
   ApiNonce nonce;
   Hash server;  ///< fingerprint of the HTTPS certificate that the client has pinned
@@ -30,7 +30,7 @@ struct ApiRequest {
   FIELDS(ApiRequest){
       FIELD(method, at_most(16), "GET, POST ..."),
       FIELD(target, at_most(4096), "path and query as sent"),
-      FIELD(body_hash, "SHA-256 of the body"),
+      FIELD(body_hash, "hash of the body"),
       FIELD(time, "client's clock, ms"),
       FIELD(nonce, "random, accepted once"),
       FIELD(server, "SHA-256 of the node's HTTPS certificate; zeros = any node"),

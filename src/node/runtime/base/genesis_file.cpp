@@ -20,8 +20,7 @@ Result<ledger::Genesis> load_genesis(const std::string& path) {
   const std::string bytes((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
   const Result<std::string> text = json_file_text(bytes);
   if (!text) return fail(text.error().code, "genesis " + path + ": " + text.error().context);
-  TRY(ledger::Genesis genesis, ledger::genesis_from_json(*text));
-  TRY(ledger::check_genesis(genesis));
+  TRY(ledger::Genesis genesis, ledger::genesis_from_json(*text, path));
   if (genesis.signature_algorithm == static_cast<std::uint8_t>(crypto::Algorithm::toy)) {
     return fail(Errc::genesis_invalid,
                 "this genesis has the simulator's signatures, which anybody can forge; no node "

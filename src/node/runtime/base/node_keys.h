@@ -19,7 +19,7 @@ namespace baolian::node {
 
 /// Names of keystore entries (docs/spec/formats.md, Keystore). Seeds have 32 bytes.
 namespace key_name {
-inline constexpr std::string_view kConsensus = "consensus";  ///< Ed25519 seed: votes
+inline constexpr std::string_view kConsensus = "consensus";  ///< seed: votes
 inline constexpr std::string_view kTls = "tls";              ///< Ed25519 seed: peer mesh
 inline constexpr std::string_view kHttps = "https";          ///< P-256 private key, PKCS#8 DER
 inline constexpr std::string_view kHttpsCertificate = "https-certificate";  ///< DER
@@ -30,8 +30,8 @@ inline constexpr std::string_view kFoundingGateway = "founding/gateway";
 inline constexpr std::string_view kAgent = "member/agent";  ///< signs operations of the agents
 inline constexpr std::string_view kAttestor = "member/attestor";  ///< attests consents; optional
 inline constexpr std::string_view kVault = "member/vault";  ///< receives keys; see kVaultEncryption
-inline constexpr std::string_view kVaultEncryption = "encryption/vault";  ///< X25519 seed
-/// Followed by a number: replaced X25519 seeds, the oldest is 1.
+inline constexpr std::string_view kVaultEncryption = "encryption/vault";  ///< seed
+/// Followed by a number: replaced seeds, the oldest is 1.
 inline constexpr std::string_view kOldVaultEncryption = "encryption/vault/";
 inline constexpr std::string_view kInvoiceTag =
     "tag/invoice";                                      ///< keyed tags: encounters, invoices

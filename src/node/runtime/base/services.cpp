@@ -7,7 +7,7 @@
 #include "contracts/codes.h"
 #include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
-#include "crypto/sealed_box.h"
+#include "crypto/encryption_key.h"
 #include "ledger/chain/covering_certificate.h"
 #include "ledger/members.h"
 #include "node/runtime/base/refusal.h"
@@ -48,7 +48,7 @@ const ledger::Member* program_of_node(const ledger::Institution& institution,
     const bool is_better =
         fits && (out == nullptr || holders[member.encryption_key] > holders[out->encryption_key]);
     // The chain also accepts keys for which sealing fails.
-    if (is_better && crypto::seal(member.encryption_key, {})) out = &member;
+    if (is_better && crypto::can_seal_to(member.encryption_key)) out = &member;
   }
   return out;
 }
@@ -85,7 +85,7 @@ std::optional<EncryptionKey> escrow_key_of(const ledger::Members& members) {
     if (!is_regulator(institution)) continue;
     for (const ledger::Member& member : institution.members) {
       const bool is_reader = has_role(member, ledger::Role::escrow_reader);
-      if (is_reader && crypto::seal(member.encryption_key, {})) return member.encryption_key;
+      if (is_reader && crypto::can_seal_to(member.encryption_key)) return member.encryption_key;
     }
   }
   return std::nullopt;

@@ -86,6 +86,7 @@ Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
                                      std::vector<ledger::Institution> institutions,
                                      std::vector<InstitutionId> evaluators) {
   ledger::Genesis genesis;
+  ledger::set_selected_suite(genesis);
   genesis.name = terms.chain_name;
   genesis.created = created;
   genesis.utc_offset_minutes = terms.utc_offset_minutes;

@@ -94,6 +94,8 @@ Result<void> check_key_checks(const InstitutionCard& card) {
 /// Applies the rules of a genesis to one that has only this institution.
 Result<void> check_institution(const InstitutionCard& card) {
   ledger::Genesis alone;
+  ledger::set_selected_suite(alone);
+  alone.epoch.protocol_version = crypto::kProtocolVersionReleased;
   alone.name = "card";
   alone.created = card.created;
   alone.second_generator = std::string(crypto::domain::kPedersenH);
@@ -203,9 +205,13 @@ Result<InstitutionCard> make_card(InstitutionCard card,
   return card;
 }
 
-Result<InstitutionCard> read_card(std::string_view json) {
+Result<InstitutionCard> read_card(std::string_view json, std::string_view source) {
   TRY(const ledger::Json parsed, ledger::parse_json_text(json, {.bytes_max = kCardBytesMax}));
   TRY(InstitutionCard card, ledger::from_json_form<InstitutionCard>(parsed));
+  for (const CardSignature& one : card.signatures) {
+    const auto suite = crypto::suite_signing_with(crypto::algorithm_of(one.key));
+    if (suite) TRY(crypto::select_suite(*suite, source));
+  }
   TRY(check_card(card));
   return card;
 }

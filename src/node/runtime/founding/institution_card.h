@@ -56,7 +56,7 @@ struct InstitutionCard {
 
 inline constexpr std::size_t kCardBytesMax = 4 * 1024 * 1024;
 
-/// SHA-256 of the canonical card without its signatures. This is what is signed and compared.
+/// Hash of the canonical card without its signatures. This is what is signed and compared.
 Hash card_hash(const InstitutionCard& card);
 
 /// Signs a card with the keys of `signers`, which replace its signatures, and checks the result.
@@ -70,8 +70,9 @@ Result<InstitutionCard> make_card(InstitutionCard card,
 Result<void> check_card(const InstitutionCard& card);
 
 /// Reads a card of at most kCardBytesMax and applies check_card(). Returns also: Errc::bad_json and
-/// the other errors of ledger::from_json_form, with the place; Errc::limit_exceeded.
-Result<InstitutionCard> read_card(std::string_view json);
+/// the other errors of ledger::from_json_form, with the place; Errc::limit_exceeded. Selects the
+/// suite of its keys, and returns the error of crypto::select_suite(), which names `source`.
+Result<InstitutionCard> read_card(std::string_view json, std::string_view source = "the card");
 /// The text of a card's file. Requires: check_card() found no error.
 std::string card_to_json(const InstitutionCard& card);
 

@@ -53,8 +53,9 @@ Result<InstitutionCard> own_card(const std::string& directory) {
   std::error_code error;
   for (const std::string& name : names) {
     if (!std::filesystem::exists(directory + "/nodes/" + name + "/node.toml", error)) continue;
-    TRY(const Bytes text, files::read_file(directory + "/" + name + std::string(kCardSuffix)));
-    return read_card(as_text(text));
+    const std::string path = directory + "/" + name + std::string(kCardSuffix);
+    TRY(const Bytes text, files::read_file(path));
+    return read_card(as_text(text), path);
   }
   return fail(Errc::not_found, directory +
                                    " has no card and node of an institution; name the "

@@ -138,8 +138,7 @@ Result<std::string> write_profile_files(const std::string& root, const Instituti
   TRY(make_directories(root + "/profiles"));
   TRY(const std::string passphrase_file,
       write_member_keystore(base, holder.seed, holder.encryption_seed, cost, own));
-  nlohmann::json profile = {{"version", 1},
-                            {"institution", keys.institution.id.hex()},
+  nlohmann::json profile = {{"institution", keys.institution.id.hex()},
                             {"institution_name", keys.institution.name},
                             {"member", holder.id.hex()},
                             {"api", "https://" + keys.addresses.api},
@@ -148,8 +147,14 @@ Result<std::string> write_profile_files(const std::string& root, const Instituti
                             {"keystore", name + ".keystore"}};
   if (!passphrase_file.empty()) profile["passphrase_file"] = passphrase_file;
   if (!chain_id_hex.empty()) profile["chain_id"] = chain_id_hex;
-  TRY(write_new_file(base + ".json", profile.dump(1) + "\n", 0644));
+  TRY(write_profile(base + ".json", std::move(profile)));
   return base + ".json";
+}
+
+Result<void> write_profile(const std::string& path, nlohmann::json profile) {
+  profile["version"] = 1;
+  profile["suite"] = enum_name(crypto::suite());
+  return write_new_file(path, profile.dump(1) + "\n", 0644);
 }
 
 Result<void> replace_keystore(const std::string& path, const crypto::Keystore& keystore,

@@ -3,6 +3,7 @@
 /// and the persons of a trial network get a random passphrase in a file beside their keystore.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 
@@ -53,6 +54,9 @@ Result<std::string> write_profile_files(const std::string& root, const Instituti
                                         const std::string& chain_id_hex,
                                         crypto::Keystore::Cost cost,
                                         const OwnPassphrase* own = nullptr);
+
+/// Writes a new profile with these members, its version and the suite.
+Result<void> write_profile(const std::string& path, nlohmann::json profile);
 
 /// Replaces a keystore file as replace_owned_file(), with the same cost of its passphrase. Returns
 /// also: the errors of Keystore::seal().

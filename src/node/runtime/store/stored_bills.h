@@ -10,7 +10,7 @@
 
 namespace baolian::node {
 
-/// SHA-256 of fhir::comparable_bill().
+/// Hash of fhir::comparable_bill().
 struct BillHashes {
   Version<1> version;
   Hash bill;

@@ -106,7 +106,7 @@ inline constexpr Table<Commitment, KeptQuestion> kAuditQuestions{9, "audit_quest
 inline constexpr Table<std::pair<ClaimId, TimeMs>, KeptOrder> kBillOrders{10, "bill_orders",
                                                                           TableClass::permanent};
 
-/// Decisions by the SHA-256 of their content, and what opens a commitment of the chain, by that
+/// Decisions by the hash of their content, and what opens a commitment of the chain, by that
 /// commitment and the decision: zeros if it was reported or received (commitment_openings.h).
 inline constexpr Table<Hash, KeptDecision> kDecisions{11, "decisions", TableClass::permanent};
 inline constexpr Table<std::pair<Commitment, Hash>, Mark> kDecisionsByCommitment{
@@ -118,7 +118,7 @@ inline constexpr Table<std::pair<Commitment, Hash>, AccumulatorOpening> kAccumul
 /// Decisions of other insurers that the chain may not have yet, by the end of the countersignature.
 inline constexpr Table<std::pair<TimeMs, Hash>, CountersignedDecision> kCountersigned{
     15, "countersigned", TableClass::work};
-/// Decisions that adjusters signed, by the SHA-256 of their content; and when the hospital was
+/// Decisions that adjusters signed, by the hash of their content; and when the hospital was
 /// asked about a decision, by decision_id().
 inline constexpr Table<Hash, SignedProposal> kSignedProposals{16, "signed_proposals",
                                                               TableClass::work};

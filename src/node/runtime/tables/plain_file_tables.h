@@ -10,7 +10,7 @@ namespace baolian::node {
 /// Payments of the embedded service by decision, as the JSON text of an EmbeddedPayment.
 inline constexpr Table<Hash, std::string> kEmbeddedPayments{219, "embedded_payments",
                                                             TableClass::permanent};
-/// The undelivered files of notices/, by the SHA-256 of their names. They lack the person's
+/// The undelivered files of notices/, by the hash of their names. They lack the person's
 /// number, so they cannot be delivered.
 inline constexpr Table<Hash, std::string> kUnfetchedNotices{220, "unfetched_notices",
                                                             TableClass::permanent};

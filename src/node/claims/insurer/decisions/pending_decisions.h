@@ -47,7 +47,7 @@ class PendingDecisions {
   static Result<std::unique_ptr<PendingDecisions>> open(const LocalStore& store);
 
   /// Keeps a proposal in memory until it is signed. If too many are unsigned, the oldest is
-  /// dropped. Returns its name: SHA-256 of the content.
+  /// dropped. Returns its name: hash of the content.
   Hash propose(SignedProposal proposal);
   /// Adds an adjuster's signatures and replaces earlier ones of the same key and of `other_keys`,
   /// which this adjuster had before. `alone` is the signature over the second form, if given.
