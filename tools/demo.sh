@@ -8,6 +8,7 @@
 #   tools/demo.sh --console-port N  the six consoles get the ports from N on; default: 7176 to 7181 if they are free
 #   tools/demo.sh --base-port N     the nodes get the twelve ports from N on; default: free ones
 #   tools/demo.sh --consensus raft  the same under Raft instead of PBFT: it bears crashes, not lies
+#   tools/demo.sh --suite sm        the same with the national algorithms SM2, SM3 and SM4
 #   tools/demo.sh --summary FILE    writes what happened as JSON
 #   tools/demo.sh --regions         another story on two networks: insured in Ningbo, treated in Chengdu (7 consoles, 14 ports of nodes)
 #   tools/demo.sh --stop            stops a network that was left running; a new run also stops it, and replaces its data
@@ -36,11 +37,16 @@ while (($# > 0)); do
       arguments+=(--consensus "$2")
       shift
       ;;
+    --suite)
+      [[ ${2-} == default || ${2-} == sm ]] || { echo "demo.sh: --suite is default or sm" >&2; exit 2; }
+      arguments+=(--suite "$2")
+      shift
+      ;;
     --stop)
       exec python3 tools/demo/scenario.py --network "$network" --stop
       ;;
     -h | --help)
-      sed -n '2,13s/^# \{0,1\}//p' "$0"
+      sed -n '2,14s/^# \{0,1\}//p' "$0"
       exit 0
       ;;
     *)

@@ -1,6 +1,6 @@
 // Builds the console and its manual: node build.mjs BUILD writes BUILD/share/baolian/console.
 
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
@@ -24,6 +24,7 @@ async function bundle(entry, options = {}) {
     format: 'esm',
     target: ['chrome100', 'firefox114', 'safari15.4'],
     loader: { '.svg': 'copy' },
+    external: ['crypto'], // sm-crypto-v2 imports it only outside of browsers
     ...options,
   });
   for (const file of outputFiles) files.set(basename(file.path), file.contents);
@@ -34,8 +35,12 @@ async function bundle(entry, options = {}) {
 function licenses() {
   const { packages } = JSON.parse(readFileSync(join(web, 'package-lock.json'), 'utf8'));
   return Object.entries(packages)
-    .filter(([path, { dev }]) => !dev && existsSync(join(web, path, 'LICENSE')))
-    .map(([path, { version }]) => `${basename(path)} ${version}\n\n${readFileSync(join(web, path, 'LICENSE'), 'utf8')}`)
+    .filter(([path, { dev }]) => path && !dev && existsSync(join(web, path)))
+    .flatMap(([path, { version }]) =>
+      readdirSync(join(web, path))
+        .filter((name) => /^LICEN[CS]E/.test(name))
+        .map((name) => `${basename(path)} ${version}\n\n${readFileSync(join(web, path, name), 'utf8')}`),
+    )
     .join('\n\n');
 }
 
@@ -44,11 +49,12 @@ if (process.argv.length !== 3) {
   process.exit(2);
 }
 
-const worker = await bundle('src/worker/worker.ts', { inject: ['src/worker/buffer.mjs'] });
+const worker = async (entry) => (await bundle(entry, { inject: ['src/worker/buffer.mjs'] })).js;
+const workers = { default: await worker('src/worker/worker.ts'), sm: await worker('src/worker/sm_worker.ts') };
 const verifier = await bundle('src/verify/library.tsx', withVerifier);
 const addresses = {
   ...(await bundle('src/main.tsx', {
-    define: { WORKER_URL: JSON.stringify(worker.js), VERIFIER_URL: JSON.stringify(verifier.js) },
+    define: { WORKER_URLS: JSON.stringify(workers), VERIFIER_URL: JSON.stringify(verifier.js) },
   })),
   ...(await bundle('src/icon.svg')),
 };

@@ -13,8 +13,8 @@ import java.util.*;
 import javax.net.ssl.*;
 
 /** Signed requests with Java 17 or newer. It needs no library; see docs/integrate/start.md. */
-public final class BaolianClient {
-  private static final HexFormat HEX = HexFormat.of();
+public class BaolianClient {
+  static final HexFormat HEX = HexFormat.of();
   private final SecureRandom random = new SecureRandom();
   private final Properties member;
   private final HttpClient http;
@@ -28,13 +28,21 @@ public final class BaolianClient {
   }
 
   public String authorization(String method, String target, byte[] body, long time, byte[] nonce) throws GeneralSecurityException {
-    byte[] described = join(text(method), text(target), sha256(body), little(8).putLong(time).array(), nonce, bytes("fingerprint"));
-    var key = new EdECPrivateKeySpec(NamedParameterSpec.ED25519, bytes("seed"));
-    var ed25519 = Signature.getInstance("Ed25519");
-    ed25519.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(key));
-    ed25519.update(join("baolian1".getBytes(UTF_8), new byte[] {12}, bytes("chain_id"), new byte[8], sha256(described)));
+    byte[] described = join(text(method), text(target), digest(body), little(8).putLong(time).array(), nonce, bytes("fingerprint"));
+    byte[] signed = join("baolian1".getBytes(UTF_8), new byte[] {12}, bytes("chain_id"), new byte[8], digest(described));
     return "Baolian key=" + member.getProperty("key") + ", time=" + time + ", nonce=" + HEX.formatHex(nonce)
-        + ", signature=" + HEX.formatHex(ed25519.sign());
+        + ", signature=" + HEX.formatHex(sign(bytes("seed"), signed));
+  }
+
+  protected byte[] digest(byte[] data) throws GeneralSecurityException {
+    return sha256(data);
+  }
+
+  protected byte[] sign(byte[] seed, byte[] message) throws GeneralSecurityException {
+    var ed25519 = Signature.getInstance("Ed25519");
+    ed25519.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed)));
+    ed25519.update(message);
+    return ed25519.sign();
   }
 
   public HttpResponse<String> ask(String method, String target, byte[] body) throws GeneralSecurityException, IOException, InterruptedException {
@@ -54,8 +62,13 @@ public final class BaolianClient {
     }
     var member = new Properties();
     member.load(new StringReader(Files.readString(Path.of(arguments[0]))));
+    new BaolianClient(member).printAnswer(arguments);
+  }
+
+  /** Sends the request of a command line, and ends the program. */
+  void printAnswer(String[] arguments) throws Exception {
     byte[] body = arguments.length > 3 ? Files.readAllBytes(Path.of(arguments[3])) : new byte[0];
-    var answer = new BaolianClient(member).ask(arguments[1], arguments[2], body);
+    var answer = ask(arguments[1], arguments[2], body);
     new PrintStream(System.out, true, UTF_8).println(answer.body());
     System.exit(answer.statusCode() == 200 ? 0 : 1);
   }
@@ -87,7 +100,7 @@ public final class BaolianClient {
     }
   }
 
-  private static ByteBuffer little(int size) {
+  static ByteBuffer little(int size) {
     return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
   }
 
@@ -96,7 +109,7 @@ public final class BaolianClient {
     return little(4 + utf8.length).putInt(utf8.length).put(utf8).array();
   }
 
-  private static byte[] join(byte[]... parts) {
+  static byte[] join(byte[]... parts) {
     var out = new ByteArrayOutputStream();
     for (byte[] part : parts) out.writeBytes(part);
     return out.toByteArray();

@@ -17,6 +17,8 @@ from nacl import bindings, pwhash, signing
 def open_keystore(file: pathlib.Path, passphrase: bytes) -> dict[str, bytes]:
     """The secrets in a keystore, by name (formats.md, Keystore)."""
     data = file.read_bytes()
+    if data[0] == 2:
+        raise SystemExit(f"{file} is of the suite sm, which PyNaCl lacks; use a token or BaolianSmClient.java")
     passes, kib = {1: (3, 256 << 10), 2: (2, 64 << 10), 3: (1, 8)}[data[1]]
     key = pwhash.argon2id.kdf(32, passphrase, data[2:18], opslimit=passes, memlimit=kib << 10)
     entries = bindings.crypto_aead_xchacha20poly1305_ietf_decrypt(data[42:], data[:42], data[18:42], key)

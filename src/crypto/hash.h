@@ -1,5 +1,5 @@
-/// The suite's hash H, with domain separation: every hash of the chain begins with a constant for its
-/// kind of content.
+/// The suite's hash H, with domain separation: every hash of the chain begins with a constant for
+/// its kind of content.
 #pragma once
 
 #include <initializer_list>

@@ -1,6 +1,7 @@
 /// The node's secrets in one encrypted file. Argon2id derives the key from the passphrase.
 /// The suite's cipher encrypts the entries and authenticates the header. Opening a file selects its
-/// suite, and returns the error of select_suite(). The file has mode 0600. It is written under a temporary name, fsynced and renamed. Layout: docs/spec/formats.md, Keystore.
+/// suite, and returns the error of select_suite(). The file has mode 0600. It is written under a
+/// temporary name, fsynced and renamed. Layout: docs/spec/formats.md, Keystore.
 #pragma once
 
 #include <string>

@@ -13,9 +13,9 @@ namespace baolian::crypto {
 inline constexpr std::size_t kDataKeyBytes = 32;
 inline constexpr std::size_t kStreamChunkBytes = 64 * 1024;
 
-/// The default's result is a 24-byte header, then chunks with 17 more bytes each. The last chunk is marked as
-/// final, so that missing chunks are detected. `associated_data` is authenticated with every chunk.
-/// Requires: key.size() == 32.
+/// The default's result is a 24-byte header, then chunks with 17 more bytes each. The last chunk is
+/// marked as final, so that missing chunks are detected. `associated_data` is authenticated with
+/// every chunk. Requires: key.size() == 32.
 Bytes encrypt_stream(const Secret& key, BytesView associated_data, BytesView plaintext);
 /// Returns: Errc::cannot_open for a wrong key, other associated data, or bytes that were changed,
 /// removed or added.

@@ -68,12 +68,9 @@ std::shared_ptr<EVP_PKEY> import_key(const Point& point, const BIGNUM* scalar) {
 /// for verifying.
 auto signature_context(EVP_PKEY* key, decltype(EVP_DigestSignInit_ex) start) {
   Owned<EVP_MD_CTX, EVP_MD_CTX_free> out(made(EVP_MD_CTX_new()));
-  std::array<char, kSignerId.size()> id{};
-  std::ranges::copy(kSignerId, id.begin());
-  const std::array parameters = {
-      OSSL_PARAM_construct_octet_string(OSSL_PKEY_PARAM_DIST_ID, id.data(), id.size()),
-      OSSL_PARAM_construct_end()};
-  ASSERT(start(out.get(), nullptr, SN_sm3, nullptr, nullptr, key, parameters.data()) == 1);
+  EVP_PKEY_CTX* inner = nullptr;
+  ASSERT(start(out.get(), &inner, SN_sm3, nullptr, nullptr, key, nullptr) == 1);
+  ASSERT(EVP_PKEY_CTX_set1_id(inner, kSignerId.data(), kSignerId.size()) == 1);
   EVP_MD_CTX_set_flags(out.get(), EVP_MD_CTX_FLAG_FINALISE);  // it is used once: no copy
   return out;
 }

@@ -177,6 +177,21 @@ endif()
 foreach(subject operation package backup founding governance release)
   include(${CMAKE_CURRENT_SOURCE_DIR}/${subject}.cmake OPTIONAL)
 endforeach()
+baolian_e2e(consortium/suites)
+# The same tests on networks of the suite sm.
+set(on_sm claims/demo claims/counter claims/claims_desk claims/claims_paid claims/signatures audit/evidence audit/evidence_signers audit/audit
+  records/record_access records/access_logs runtime/kill_one runtime/kill_all runtime/idempotency interfaces/phones interfaces/demo_regions
+  consortium/founding consortium/governance consortium/join consortium/backup consortium/storage_key consortium/emergency
+  consortium/archive consortium/verify_node regions/region_office regions/outlets)
+if(BAOLIAN_NPM)
+  list(APPEND on_sm interfaces/console_stories)
+endif()
+foreach(script ${on_sm})
+  baolian_e2e(${script}_sm SCRIPT ${script})
+  get_filename_component(name ${script} NAME)
+  set_property(TEST e2e_${name}_sm APPEND PROPERTY ENVIRONMENT BAOLIAN_SUITE=sm
+    "BAOLIAN_STORIES=administration counter desk shell_login verify")
+endforeach()
 foreach(part rates workloads)
   add_test(NAME e2e_bench_${part}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/runtime/bench.py --bench $<TARGET_FILE:baolian-bench> --part ${part})
@@ -194,7 +209,8 @@ set_tests_properties(e2e_record_access e2e_silent_hospital e2e_offline_hospital 
 set(in_ci release_golden_90ad32a_raft release_golden_91201db_raft release_golden_version3_pbft release_golden_version4_pbft
   release_dbe27630 migration format_4 founding join relays backup monitoring_raft kill_all kill_leader
   bad_input real_bills national_interface user_files tutorial visits invoices region_office outlets policy_import month_end
-  record_access access_logs attestation destruction flags reference command_line openapi console_site)
+  record_access access_logs attestation destruction flags reference command_line openapi console_site
+  suites demo_sm counter_sm evidence_sm kill_one_sm)
 list(TRANSFORM in_ci PREPEND e2e_)
 get_property(others DIRECTORY PROPERTY TESTS)
 list(REMOVE_ITEM others ${in_ci})

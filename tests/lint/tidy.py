@@ -47,6 +47,11 @@ CLAIMS_LAYERS = {
     "access": ["common", "years", "hospital", "insurer"],
 }
 
+# In every suite, these use the default's algorithms: TLS, and checksums that standard tools compare.
+FIXED_ALGORITHMS = ("src/net/tls_identity.cpp", "src/node/consortium/maintenance/backup.cpp",
+                    "src/node/insurance/products/code_map_routes.cpp", "tools/cli/audit/verify_evidence.cpp")
+ALGORITHM = re.compile(r"\b([sS]ha256|Suite::sm|Algorithm::(ed25519|x25519|sm2_\w+)|Sm2Key)\b|crypto/(sm2|sm4_stream|openssl)\.h")
+
 # The node does business only on the newest protocol version, so its functions never ask which one the chain has now.
 # They may ask for the version at a past height: epoch_at(height).
 PRESENT_VERSION = re.compile(
@@ -195,8 +200,10 @@ def check_file(path):
             finding(path, number, "TODO without an issue number")
         if top == "tests" and "e2e" not in relative.parts and re.search(r"sleep_for|usleep\(|\bsleep\(", code):
             finding(path, number, "a test below e2e sleeps")
-        if folder == "contracts" and "sha256(" in code and "hash_in_domain" not in code:
+        if folder == "contracts" and "digest(" in code and "hash_in_domain" not in code:
             finding(path, number, "a bare hash in a contract: use commit() or hash_in_domain()")
+        if top != "tests" and folder not in ("crypto", "sim", "bench") and relative.as_posix() not in FIXED_ALGORITHMS and ALGORITHM.search(code):
+            finding(path, number, "only src/crypto knows algorithms: use digest(), make_signer() or is_signing_key()")
         if top == "src" and folder != "sim" and relative.as_posix() not in GENESIS_READERS and GENESIS_MEMBERS.search(code):
             finding(path, number, "members of the network come from ledger/members.h")
         if re.search(r"/(work|root|home)/\w", line):

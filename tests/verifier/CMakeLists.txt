@@ -13,7 +13,7 @@ function(baolian_verifier_test name)
 endfunction()
 
 baolian_verifier_test(document --document ${CMAKE_SOURCE_DIR}/docs/spec/formats.md)
-foreach(folder v1/network v1/evidence v1/evidence-raft v2/contracts v2/evidence v2/evidence-raft v3/evidence v4/network)
+foreach(folder v1/network v1/evidence v1/evidence-raft v2/contracts v2/evidence v2/evidence-raft v3/evidence v4/network sm/network)
   string(REPLACE "/" "_" name ${folder})
   baolian_verifier_test(${name} ${CMAKE_SOURCE_DIR}/tests/golden/${folder})
 endforeach()

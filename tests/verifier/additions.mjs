@@ -2,7 +2,7 @@
 // Version 4 adds members and questions.
 
 import { decode, encode, hexToBytes } from './codec.mjs';
-import { headerHash, isValidSignature, merkleLeaf, sha256, signedBytes } from './crypto.mjs';
+import { headerHash, isValidSignature, merkleLeaf, digest, signedBytes } from './crypto.mjs';
 import { inclusionRoot, stateRoot } from './merkle.mjs';
 import { checkOperation } from './proofs.mjs';
 import { InstitutionState, MemberRow, PersonLink } from './schemas.mjs';
@@ -61,7 +61,7 @@ export function signerOf(genesis, key) {
 export function checkPerson({ kind, question, genesis, chainId, evidence: { person } }) {
   const { link, signature, number } = person;
   demand(kind === 'log_window' && SUBJECT_LOGS.includes(question.log.kind), 'a statement on a person about another list');
-  const id = sha256('sublog', hexToBytes(link.audience), hexToBytes(link.pseudonym));
+  const id = digest('sublog', hexToBytes(link.audience), hexToBytes(link.pseudonym));
   demand(id === question.log.id, 'the statement is about another person than the list');
   const signer = signerOf(genesis, link.signer);
   const may = signer !== undefined && signer.institution.kinds.includes('medical_insurance')
@@ -72,6 +72,6 @@ export function checkPerson({ kind, question, genesis, chainId, evidence: { pers
   demand(isValidSignature(link.signer, message, signature), 'the signature of the statement is not valid');
   if (number === null) return;
   demand(!CONTROL.test(number.number), 'the number has control characters');
-  const commitment = sha256('subject', hexToBytes(number.salt), Buffer.from(number.number, 'utf8'));
+  const commitment = digest('subject', hexToBytes(number.salt), Buffer.from(number.number, 'utf8'));
   demand(commitment === link.person, 'the number is not the one that was signed');
 }

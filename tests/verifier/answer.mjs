@@ -1,7 +1,7 @@
 // docs/spec/person-answer.md, "The evidence file": all evidence about a person, under an authority's signature.
 
 import { constant, decode, encode, fixed, hexToBytes, list, option, struct, text, u32, version } from './codec.mjs';
-import { isValidSignature, sha256 } from './crypto.mjs';
+import { isValidSignature, digest } from './crypto.mjs';
 import { verifyEvidence } from './evidence.mjs';
 import { parseJson } from './json.mjs';
 import { Refused, demand } from './refuse.mjs';
@@ -37,8 +37,8 @@ function partName({ kind, question }) {
 
 // Returns the name of the authority.
 function checkSigner({ statement, signature }, state) {
-  const id = hexToBytes(sha256(encode(Statement, statement)));
-  const recorded = sha256('salted', id, encode(Question, { version: 1, question: 'evidence-file', about: '', reason: '' }));
+  const id = hexToBytes(digest(encode(Statement, statement)));
+  const recorded = digest('salted', id, encode(Question, { version: 1, question: 'evidence-file', about: '', reason: '' }));
   const isRecorded = state.kind === 'operation' && state.facts[0]?.facts.some(({ name, value }) => name === 'query_commitment' && value === recorded);
   demand(isRecorded, 'the first part does not record this statement');
   const key = state.evidence.proofs.leaf.sender;
@@ -69,7 +69,7 @@ export function verifyAnswer(content, genesisBytes) {
     const authority = checkSigner(file, parts[0].state);
     const visits = parts.map(({ state }) => state.question.log).filter((log) => log?.kind === 'denials_of_subject');
     demand(new Set(visits.map(({ id }) => id)).size === statement.visits, 'a visit has no list');
-    const isOpened = person === null || sha256('subject', hexToBytes(person.salt), Buffer.from(person.number, 'utf8')) === statement.person;
+    const isOpened = person === null || digest('subject', hexToBytes(person.salt), Buffer.from(person.number, 'utf8')) === statement.person;
     demand(isOpened, 'the number is not the one that was signed');
     const gaps = statement.gaps.map(({ en, zh }) => ({ en: `NOT INCLUDED: ${en}`, zh: `未列入：${zh}` }));
     const stated = [...statement.summary, ...statement.rows, ...gaps].map((line) => ({ text: 0, ...line }));

@@ -3,15 +3,13 @@
 import { decodeUtf8, parseJson } from './json.mjs';
 import { encode, hexToBytes } from './codec.mjs';
 import {
-  demandSigningKey, execSignedBytes, headerHash, isValidSignature, merkleLeaf, sha256, validatorsHash, ZERO_HASH,
+  demandSigningKey, execSignedBytes, headerHash, isValidSignature, merkleLeaf, digest, selectSuite, suite, validatorsHash, ZERO_HASH,
 } from './crypto.mjs';
 import { Genesis } from './schemas.mjs';
 import { inclusionRoot } from './merkle.mjs';
 import { demand } from './refuse.mjs';
 
 const MAX_GENESIS_BYTES = 67108864;
-const SHA_256 = 1;
-const ED25519 = 1;
 const YEAR_9999_END = 253402300799999n;
 const SECOND_GENERATOR = 'baolian pedersen second generator v1';
 const UNSAFE_IN_NAMES = /[\u0000-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]/;
@@ -24,7 +22,7 @@ export function readGenesis(bytes) {
   return genesis;
 }
 
-export const chainIdOf = (genesis) => sha256(encode(Genesis, genesis));
+export const chainIdOf = (genesis) => digest(encode(Genesis, genesis));
 
 function demandUnique(values, what) {
   demand(new Set(values).size === values.length, `genesis: ${what} are not unique`);
@@ -50,8 +48,7 @@ function checkChain(genesis) {
   demand(genesis.utc_offset_minutes >= -720 && genesis.utc_offset_minutes <= 840, 'genesis: utc_offset_minutes is out of range');
   demand(/^[A-Z]{3}$/.test(genesis.currency), 'genesis: currency is not three capital letters');
   demand(genesis.minor_digits <= 4, 'genesis: too many minor_digits');
-  demand(genesis.hash_algorithm === SHA_256, 'genesis: unknown hash algorithm');
-  demand(genesis.signature_algorithm === ED25519, 'genesis: unknown signature algorithm');
+  selectSuite(genesis);
   demand(genesis.subject_id_scheme === (genesis.evaluators ? 1 : 0), 'genesis: unknown scheme of pseudonyms');
   demand(genesis.second_generator === SECOND_GENERATOR, 'genesis: another second_generator');
   demand(genesis.person_id_systems.every((system) => system !== ''), 'genesis: an empty system of person ids');
@@ -85,7 +82,7 @@ function checkMembers(genesis) {
 }
 
 function checkMember(institution, member) {
-  demand(member.encryption_key.startsWith('02'), 'genesis: an encryption key is not X25519');
+  demand(suite.encryption.test(member.encryption_key), 'genesis: an encryption key is not of the suite');
   demand(member.valid_from < member.valid_to, 'genesis: a member is never valid');
   demand(member.roles.filter((role) => ADMINISTRATORS.includes(role)).length <= 1, 'genesis: a member combines administrations');
   if (member.kind === 'person') {
@@ -112,6 +109,7 @@ function checkNodes(genesis) {
 function checkFirstEpoch({ epoch, institutions }) {
   demand(epoch.epoch === 0n && epoch.first_height === 1n, 'genesis: its epoch is not epoch 0 from height 1');
   demand([1, 2, 3, 4].includes(epoch.protocol_version), 'genesis: unknown protocol_version');
+  demand(epoch.protocol_version >= suite.firstProtocol, 'genesis: protocol_version is too low for the suite');
   demand(epoch.log_window >= 1, 'genesis: log_window is 0');
   demand(epoch.in_flight_max >= 1 && epoch.in_flight_max <= epoch.log_window, 'genesis: in_flight_max is not in 1 .. log_window');
   demandUnique(epoch.parameters.map(({ id }) => id), 'ids of parameters');

@@ -4,7 +4,7 @@
 // this file. step is the beginning of the name of the check that must be the one that fails. mode: 'remake' makes facts, words and limits
 // anew after the change, 'reword' only words and limits, 'keep' nothing.
 
-import { ZERO_HASH, merkleNode, sha256 } from './crypto.mjs';
+import { ZERO_HASH, merkleNode, digest } from './crypto.mjs';
 import { quorum } from './chain.mjs';
 import { hexToBytes } from './codec.mjs';
 
@@ -35,7 +35,7 @@ function forgery(name, step, mode, change) {
 // S + L is the same scalar for the group, and the classic second form of an Ed25519 signature.
 function addGroupOrder(signature) {
   const scalar = BigInt(`0x${hexToBytes(signature.slice(64)).reverse().toString('hex')}`) + GROUP_ORDER;
-  return signature.slice(0, 64) + hexToBytes(scalar.toString(16).padStart(64, '0')).reverse().toString('hex');
+  return signature.slice(0, 64) + hexToBytes(BigInt.asUintN(256, scalar).toString(16).padStart(64, '0')).reverse().toString('hex');
 }
 
 const recordOf = (e, genesis) => e.trail.at(-1)?.next ?? genesis.epoch;
@@ -76,11 +76,11 @@ const HEADER_FORGERIES = [
   ...['parent_hash', 'batch_digest', 'operations_root', 'state_root', 'history_root'].map((field) =>
     forgery(`certified header with another ${field}`, CERTIFICATE, 'remake', (e) => { certified(e)[field] = flipHex(certified(e)[field]); })),
   forgery('certified header with an announcement only in part', CERTIFIED, 'remake', (e) => {
-    certified(e).next_validators_hash = certified(e).epoch_last_height === 0n ? sha256('x') : ZERO_HASH;
+    certified(e).next_validators_hash = certified(e).epoch_last_height === 0n ? digest('x') : ZERO_HASH;
   }),
   forgery('certified header that announces other validators', CERTIFICATE, 'remake', (e) => {
     if (certified(e).epoch_last_height === 0n) certified(e).epoch_last_height = certified(e).height;
-    certified(e).next_validators_hash = sha256('x');
+    certified(e).next_validators_hash = digest('x');
   }),
   forgery('certified header later by 1 ms', CERTIFICATE, 'remake', (e) => { certified(e).timestamp += 1n; }),
   forgery('certified header higher by 1', '', 'remake', (e) => { certified(e).height += 1n; }),
@@ -249,7 +249,7 @@ const WINDOW_FORGERIES = [
   forgery('state proof longer', WINDOW, 'remake', (e) => window(e).state.siblings.push(ZERO_HASH) > 0),
   forgery('state proof shorter', WINDOW, 'remake', (e) => window(e).state.siblings.pop() !== undefined),
   forgery('another leaf in the state proof', WINDOW, 'remake', (e) => {
-    window(e).state.other_leaf = { key_hash: sha256('x'), value_hash: sha256('y') };
+    window(e).state.other_leaf = { key_hash: digest('x'), value_hash: digest('y') };
   }),
   // The absence of a log holds for every id below the same empty place, so only a log that exists cannot be another's.
   forgery('another log', WINDOW, 'remake', (e) => {
@@ -323,14 +323,14 @@ const STATE_FORGERIES = [
   forgery('value denied', STATE, 'remake', (e) => e.proofs.value !== null && ((e.proofs.value = null), true)),
   forgery('value denied by its own leaf', STATE, 'remake', (e) => {
     if (e.proofs.value === null) return false;
-    e.proofs.state.other_leaf = { key_hash: sha256(hexToBytes(e.question.key)), value_hash: sha256(hexToBytes(e.proofs.value)) };
+    e.proofs.state.other_leaf = { key_hash: digest(hexToBytes(e.question.key)), value_hash: digest(hexToBytes(e.proofs.value)) };
     e.proofs.value = null;
     return true;
   }),
   forgery('value claimed with the other leaf', STATE, 'remake', (e) => e.proofs.state.other_leaf !== null && ((e.proofs.value = '00'), true)),
   forgery('other leaf off the path', STATE, 'remake', (e) => {
     const other = e.proofs.state.other_leaf;
-    if (other !== null && e.proofs.state.siblings.length > 0) other.key_hash = sha256(merkleNode(other.key_hash, ZERO_HASH));
+    if (other !== null && e.proofs.state.siblings.length > 0) other.key_hash = digest(merkleNode(other.key_hash, ZERO_HASH));
     return other !== null && e.proofs.state.siblings.length > 0;
   }),
   forgery('a sibling less', STATE, 'remake', (e) => e.proofs.state.siblings.pop() !== undefined),
@@ -407,7 +407,8 @@ export const GENESIS_FORGERIES = [
   ['an institution twice', (g) => { g.institutions.push(structuredClone(g.institutions[0])); }],
   ['epoch 1', (g) => { g.epoch.epoch = 1n; }],
   ['first height 2', (g) => { g.epoch.first_height = 2n; }],
-  ['another hash algorithm', (g) => { g.hash_algorithm = 2; }],
+  ['another hash algorithm', (g) => { g.hash_algorithm = 3; }],
+  ['the other suite', (g) => { [g.hash_algorithm, g.signature_algorithm] = g.hash_algorithm === 1 ? [2, 3] : [1, 1]; }],
 ];
 
 const personOf = (g) => g.institutions[0].members[0];
@@ -423,6 +424,7 @@ export const GENESIS_MISTAKES = [
   [1, (g) => { g.currency = 'cny'; }],
   [1, (g) => { g.minor_digits = 5; }],
   [2, (g) => { g.hash_algorithm = 2; }],
+  [2, (g) => { g.signature_algorithm = 3; }],
   [2, (g) => { g.signature_algorithm = 127; }],
   [2, (g) => { g.subject_id_scheme = 1; }],
   [2, (g) => { g.second_generator = 'mine'; }],
@@ -440,6 +442,7 @@ export const GENESIS_MISTAKES = [
   [5, (g) => { systemOf(g).id = personOf(g).id; }],
   [6, (g) => { systemOf(g).signing_key = systemOf(g).signing_key.replace(/^01/, '7f'); }],
   [6, (g) => { observerOf(g).consensus_key = observerOf(g).consensus_key.replace(/^01/, '7f'); }],
+  [6, (g) => { systemOf(g).signing_key = systemOf(g).signing_key.replace(/^01/, '03'); }],
   [6, (g) => { systemOf(g).signing_key = personOf(g).signing_key; }],
   [6, (g) => { systemOf(g).signing_key = observerOf(g).consensus_key; }],
   [6, (g) => { systemOf(g).encryption_key = systemOf(g).encryption_key.replace(/^02/, '01'); }],

@@ -1,7 +1,7 @@
 // Section 8 (trees of RFC 9162) and section 9 (state tree). Every function returns the root that a proof leads to, or refuses; the caller
 // compares it with the root that it trusts. Indexes and sizes are BigInt: they are 64-bit numbers of the file.
 
-import { merkleNode, sha256, ZERO_HASH } from './crypto.mjs';
+import { merkleNode, digest, ZERO_HASH } from './crypto.mjs';
 import { hexToBytes } from './codec.mjs';
 import { demand } from './refuse.mjs';
 
@@ -70,13 +70,13 @@ export function demandFrontierShape(frontier) {
 }
 
 export function frontierRoot(frontier) {
-  if (frontier.peaks.length === 0) return sha256();
+  if (frontier.peaks.length === 0) return digest();
   return frontier.peaks.reduceRight((root, peak) => merkleNode(peak, root));
 }
 
 // ---- state tree
 
-const stateLeaf = (keyHash, valueHash) => sha256(Buffer.from([0]), hexToBytes(keyHash), hexToBytes(valueHash));
+const stateLeaf = (keyHash, valueHash) => digest(Buffer.from([0]), hexToBytes(keyHash), hexToBytes(valueHash));
 
 function bitOf(hashBytes, i) {
   return (hashBytes[i >> 3] >> (7 - (i & 7))) & 1;
@@ -84,7 +84,7 @@ function bitOf(hashBytes, i) {
 
 // value: hexadecimal text, or null for the absence of the key. key: hexadecimal text.
 export function stateRoot(key, value, proof) {
-  const keyHash = sha256(hexToBytes(key));
+  const keyHash = digest(hexToBytes(key));
   const path = hexToBytes(keyHash);
   const { siblings, other_leaf: other } = proof;
   const depth = siblings.length;
@@ -92,7 +92,7 @@ export function stateRoot(key, value, proof) {
   let hash = ZERO_HASH;
   if (value !== null) {
     demand(other === null, 'another leaf is given for a key that has a value');
-    hash = stateLeaf(keyHash, sha256(hexToBytes(value)));
+    hash = stateLeaf(keyHash, digest(hexToBytes(value)));
   } else if (other !== null) {
     const otherPath = hexToBytes(other.key_hash);
     demand(other.key_hash !== keyHash, 'the other leaf is that of the key itself');

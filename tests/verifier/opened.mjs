@@ -1,7 +1,7 @@
 // Section 11, "Opened claim": evidence of a claim's history, with what opens its decisions.
 
 import { Reader, bytes, decode, fixed, hexToBytes, list, struct, u16, u32, u64, u8 } from './codec.mjs';
-import { sha256 } from './crypto.mjs';
+import { digest } from './crypto.mjs';
 import { parseJson } from './json.mjs';
 import { ClaimsDecide, operationKind } from './operations.mjs';
 import { Operation, Receipt } from './schemas.mjs';
@@ -70,7 +70,7 @@ export function checkOpened({ decisions }, result) {
     const made = decisionsOf(result.state.evidence.proofs.leaves ?? []).filter((one) => one.outcome === 'payable');
     const opened = decisions.map(({ number, decision, salt, hasTexts }, i) => {
       demand(i === 0 || number > decisions[i - 1].number, 'the file repeats a decision');
-      const commitment = sha256('decision', hexToBytes(salt), hexToBytes(decision));
+      const commitment = digest('decision', hexToBytes(salt), hexToBytes(decision));
       demand(made.some((one) => one.number === number && one.decision === commitment), `decision ${number} is another one`);
       const head = DecisionHead.decode(new Reader(hexToBytes(decision)));
       demand(head.version === 1 || head.version === REPLACING, `the version of decision ${number} is not known`);

@@ -2,7 +2,7 @@
 
 import { civilDate, civilMonth } from './civil.mjs';
 import { encode, hexToBytes, u16 } from './codec.mjs';
-import { ZERO_HASH, sha256 } from './crypto.mjs';
+import { ZERO_HASH, digest } from './crypto.mjs';
 import { SubjectId } from './operations.mjs';
 
 // ---- forms of values
@@ -11,8 +11,8 @@ const CLAIMS_REPORT_KIND = 401;
 
 export const SUBJECT = (id) => `${id.audience === ZERO_HASH ? 'care' : id.audience}/${id.value}`;
 // The id of an encounter, which the receipt must have made of reporter and tag.
-export const ENCOUNTER = (reporter, tag) => sha256('id', encode(u16, CLAIMS_REPORT_KIND), hexToBytes(reporter), hexToBytes(tag));
-export const POLICY = (line) => sha256('policy', encode(SubjectId, line.subject), hexToBytes(line.evidence));
+export const ENCOUNTER = (reporter, tag) => digest('id', encode(u16, CLAIMS_REPORT_KIND), hexToBytes(reporter), hexToBytes(tag));
+export const POLICY = (line) => digest('policy', encode(SubjectId, line.subject), hexToBytes(line.evidence));
 export const RECORD = (ref) => `${ref.record} version ${ref.version}`;
 export const SET = (names) => names.join(' ');
 export const INSTITUTION = (id) => `institution ${id}`;

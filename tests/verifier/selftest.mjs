@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { readEvidence, verifyEvidence } from './evidence.mjs';
 import { readGenesis } from './chain.mjs';
 import { canonicalFile, decode, hexToBytes } from './codec.mjs';
-import { ZERO_HASH } from './crypto.mjs';
+import { digest, isValidSignature, selectSuite, ZERO_HASH } from './crypto.mjs';
 import { stateRoot } from './merkle.mjs';
 import { leafFacts, readLeaf } from './facts.mjs';
 import { Refused } from './refuse.mjs';
@@ -317,6 +317,16 @@ function testDirectory(directory) {
   count(names.length > 0, 'no evidence file in the directory');
 }
 
+// The node's verifier gets the same list.
+function testSm() {
+  selectSuite({ hash_algorithm: 2, signature_algorithm: 3 });
+  count(digest('abc') === '66c7f0f462eeedd9d1f2d46bdc10e4e24167c4875cf2f7a2297da02b8f4ba8e0', 'SM3 of abc');
+  for (const line of readFileSync(new URL('../golden/sm/signatures.txt', import.meta.url), 'utf8').trim().split('\n')) {
+    const [verdict, key, signature, ...about] = line.split(' ');
+    count(isValidSignature(key, Buffer.from('message digest'), signature) === (verdict === 'valid'), about.join(' '));
+  }
+}
+
 function testDocument(document) {
   testSynthetic();
   section('facts of decided, paid and swept claims', () => testLeaves('leaves.txt', 21));
@@ -330,6 +340,7 @@ function testDocument(document) {
   section('for whom a program reads', testStatedAsker);
   section('examples of formats.md', () => runVectors(document).forEach(([name, ok]) => count(ok, `example ${name}`)));
   section('tables of formats.md', () => runTables(document).forEach(([name, ok]) => count(ok, `table ${name}`)));
+  section('SM2 and SM3', testSm);
 }
 
 const [first, second, ...more] = process.argv.slice(2);

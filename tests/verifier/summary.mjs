@@ -1,7 +1,7 @@
 // Section 11, "Summary": the five lines with which evidence begins since version 2.
 
 import { hexToBytes } from './codec.mjs';
-import { sha256 } from './crypto.mjs';
+import { digest, suite } from './crypto.mjs';
 import { signerOf } from './additions.mjs';
 import { WHOLE_TRANSACTION } from './facts.mjs';
 import { membersOf } from './signers.mjs';
@@ -105,7 +105,7 @@ function summaryOfOperation(s, say, time) {
 function summaryOfState(s, say, time) {
   const value = s.value === null ? null : hexToBytes(s.value);
   return [
-    value === null ? say(107, {}) : say(106, { bytes: value.length, hash: sha256(value) }),
+    value === null ? say(107, {}) : say(106, { bytes: value.length, algorithm: suite.hashName, hash: digest(value) }),
     say(119, { key: s.question.key }),
     say(123, { time: time(s.header.timestamp), height: s.header.height }),
     say(134, {}),

@@ -3,7 +3,7 @@
 
 import { canonicalFile, encode, hexToBytes } from './codec.mjs';
 import {
-  execSignedBytes, headerHash, merkleLeaf, merkleNode, operationLeafHash, sha256, signedBytes, validatorsHash, ZERO_HASH,
+  execSignedBytes, headerHash, merkleLeaf, merkleNode, operationLeafHash, digest, signedBytes, validatorsHash, ZERO_HASH,
 } from './crypto.mjs';
 import { chainIdOf } from './chain.mjs';
 import { logKey } from './proofs.mjs';
@@ -26,7 +26,7 @@ function split(n) {
 }
 
 function root(hashes) {
-  if (hashes.length === 0) return sha256();
+  if (hashes.length === 0) return digest();
   if (hashes.length === 1) return hashes[0];
   const k = split(hashes.length);
   return merkleNode(root(hashes.slice(0, k)), root(hashes.slice(k)));
@@ -61,7 +61,7 @@ const bit = (keyHash, i) => (hexToBytes(keyHash)[i >> 3] >> (7 - (i & 7))) & 1;
 // leaves: [{keyHash, valueHash}]
 function stateTree(leaves, depth = 0) {
   if (leaves.length === 0) return ZERO_HASH;
-  if (leaves.length === 1) return sha256(Buffer.from([0]), hexToBytes(leaves[0].keyHash), hexToBytes(leaves[0].valueHash));
+  if (leaves.length === 1) return digest(Buffer.from([0]), hexToBytes(leaves[0].keyHash), hexToBytes(leaves[0].valueHash));
   const side = (one) => stateTree(leaves.filter((leaf) => bit(leaf.keyHash, depth) === one), depth + 1);
   return merkleNode(side(0), side(1));
 }
@@ -79,7 +79,7 @@ function stateProof(leaves, keyHash, depth = 0) {
 
 // ---- the chain
 
-const signers = Array.from({ length: 7 }, (_, i) => keyOfSeed(sha256(`validator ${i}`)));
+const signers = Array.from({ length: 7 }, (_, i) => keyOfSeed(digest(`validator ${i}`)));
 const byKey = new Map(signers.map((signer) => [signer.key, signer]));
 
 function epochRecord(epoch, firstHeight, kind, keys) {
@@ -107,7 +107,7 @@ function makeGenesis() {
   };
 }
 
-const bureau = keyOfSeed(sha256('bureau'));
+const bureau = keyOfSeed(digest('bureau'));
 
 function makeMembers() {
   const member = () => ({
@@ -216,7 +216,7 @@ export function makeChain() {
   joined.value = encode(InstitutionState, { version: 1, name: joined.name, kinds: ['insurer'], region: '' }).toString('hex');
   joined.key = Buffer.concat([Buffer.from('institution/'), hexToBytes(joined.id)]).toString('hex');
   state.set(joined.key, joined.value);
-  const stateLeaves = [...state].map(([key, value]) => ({ keyHash: sha256(hexToBytes(key)), valueHash: sha256(hexToBytes(value)) }));
+  const stateLeaves = [...state].map(([key, value]) => ({ keyHash: digest(hexToBytes(key)), valueHash: digest(hexToBytes(value)) }));
   const first = genesis.epoch;
   const second = { ...epochRecord(1n, 8n, 'raft', signers.slice(4, 7)), protocol_version: 2 };
   const headers = [];
@@ -271,14 +271,14 @@ function windowEvidence(chain, from, to, place, { log = chain.log, shift = [0, 0
   const window = {
     frontier: frontierOf(hashes), first_index: BigInt(low), entries: entries.slice(low, high),
     range: hashes.length === 0 ? [] : rangeProof(hashes, 0, low, high),
-    state: stateProof(chain.stateLeaves, sha256(hexToBytes(logKey(log.id)))),
+    state: stateProof(chain.stateLeaves, digest(hexToBytes(logKey(log.id)))),
   };
   const leaves = wanted.map((hash) => chain.leaves.find((leaf) => operationLeafHash(leaf) === hash));
   return frame(chain, 'log_window', { log: log.id, from, to }, { window, leaves }, place);
 }
 
 function stateEvidence(chain, key, place) {
-  const proofs = { value: chain.state.get(key) ?? null, state: stateProof(chain.stateLeaves, sha256(hexToBytes(key))) };
+  const proofs = { value: chain.state.get(key) ?? null, state: stateProof(chain.stateLeaves, digest(hexToBytes(key))) };
   return frame(chain, 'state', { key }, proofs, place);
 }
 
@@ -291,7 +291,7 @@ function operationEvidence(chain, i, place) {
 function absentKey(chain, withOtherLeaf) {
   for (let tries = 0; tries < 10000; tries += 1) {
     const key = random.hex(20);
-    if ((stateProof(chain.stateLeaves, sha256(hexToBytes(key))).other_leaf !== null) === withOtherLeaf) return key;
+    if ((stateProof(chain.stateLeaves, digest(hexToBytes(key))).other_leaf !== null) === withOtherLeaf) return key;
   }
   throw new Error('the state of the own chain has no such place: change the seed');
 }
@@ -330,13 +330,13 @@ function provedNames(chain, height, certified) {
   const hashes = chain.headers.slice(0, certified).map((one) => merkleLeaf(hexToBytes(headerHash(one))));
   return {
     header: chain.headers[height], history: height === certified ? [] : inclusionPath(hashes, height).map((step) => step.hash),
-    institutions: [{ id, name, value, state: stateProof(chain.stateLeaves, sha256(hexToBytes(key))) }],
+    institutions: [{ id, name, value, state: stateProof(chain.stateLeaves, digest(hexToBytes(key))) }],
   };
 }
 
 function statement(chain, audience, pseudonym, number) {
   const salt = random.hex(32);
-  const person = sha256('subject', hexToBytes(salt), Buffer.from(number, 'utf8'));
+  const person = digest('subject', hexToBytes(salt), Buffer.from(number, 'utf8'));
   const link = { version: 1, audience, pseudonym, person, made_at: START - 1n, signer: bureau.key };
   const signature = bureau.sign(signedBytes(16, chain.chainId, 0n, encode(PersonLink, link)));
   return { link, signature, number: { number, salt } };
@@ -347,7 +347,7 @@ export function makeAdditions(chain) {
   const empty = (kind, id) => ({ id: { kind, id }, entries: [], hashes: [] });
   const pseudonym = random.hex(32);
   const person = statement(chain, ZERO_HASH, pseudonym, '330200197001010018');
-  const list = empty('reads_of_subject', sha256('sublog', hexToBytes(ZERO_HASH), hexToBytes(pseudonym)));
+  const list = empty('reads_of_subject', digest('sublog', hexToBytes(ZERO_HASH), hexToBytes(pseudonym)));
   const place = { height: 9, certified: 10 };
   const of = (log, added, number = 2) => ({ ...asVersion(windowEvidence(chain, 0n, START, place, { log }), number), ...added });
   const joined = empty('payouts_of_insurer', chain.joined.id);

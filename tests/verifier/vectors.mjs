@@ -3,7 +3,7 @@
 import { createHash, createPrivateKey, createPublicKey, sign } from 'node:crypto';
 import { decode, encode, hexToBytes } from './codec.mjs';
 import {
-  execSignedBytes, headerHash, isValidSignature, merkleLeaf, operationLeafHash, sha256, validatorsHash, ZERO_HASH,
+  execSignedBytes, headerHash, isValidSignature, merkleLeaf, operationLeafHash, digest, validatorsHash, ZERO_HASH,
 } from './crypto.mjs';
 import { RECEIPT_CODES, RECEIPT_CODES_2 } from './codes.mjs';
 import { AccumulatorAmount, ClaimsDecide, OPERATION_KINDS, OPERATION_KINDS_2 } from './operations.mjs';
@@ -100,7 +100,7 @@ function decisionVectors(block) {
   return [
     ['claims-decide', made === block('claims-decide')], ['claims-decide, decoded', encode(ClaimsDecide, read).toString('hex') === made],
     ['accumulator-amount', encode(AccumulatorAmount, amount).toString('hex') === block('accumulator-amount')],
-    ['accumulator', sha256('accumulator', hexToBytes(counting(0xe0, 32)), encode(AccumulatorAmount, amount)) === block('accumulator')],
+    ['accumulator', digest('accumulator', hexToBytes(counting(0xe0, 32)), encode(AccumulatorAmount, amount)) === block('accumulator')],
   ];
 }
 
@@ -172,5 +172,5 @@ export function runVectors(document) {
   const blocks = blocksOf(document);
   const block = (name) => blocks.get(name) ?? '';
   return [...chainVectors(block), ...leafVectors(block), ...treeVectors(block), ...decisionVectors(block), ...signatureVectors(), ...civilVectors(),
-    ['H of nothing is the empty tree', frontierRoot({ count: 0n, peaks: [] }) === sha256()]];
+    ['H of nothing is the empty tree', frontierRoot({ count: 0n, peaks: [] }) === digest()]];
 }

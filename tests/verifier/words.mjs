@@ -2,7 +2,7 @@
 
 import { faulty, quorum } from './chain.mjs';
 import { exactChainTime } from './civil.mjs';
-import { sha256 } from './crypto.mjs';
+import { digest, suite } from './crypto.mjs';
 import { hexToBytes } from './codec.mjs';
 import { fill, lookedUp, quoted, quotedUnlessPlain, speakerOf } from './speak.mjs';
 import { WHOLE_TRANSACTION, timeOf } from './facts.mjs';
@@ -81,7 +81,7 @@ function answerSentence(s) {
   if (s.kind === 'operation') return sentence(ANSWER_OF_STATUS[s.receipt.status], { code: s.receipt.code });
   if (s.value === null) return sentence(26, {});
   const value = hexToBytes(s.value);
-  return sentence(25, { bytes: value.length, hash: sha256(value) });
+  return sentence(25, { bytes: value.length, algorithm: suite.hashName, hash: digest(value) });
 }
 
 function civilOf(s) {

@@ -494,6 +494,7 @@ def main():
     parser.add_argument("--network", required=True)
     parser.add_argument("--bin", default="build/demo/bin")
     parser.add_argument("--consensus", choices=["pbft", "raft"], default="pbft")
+    parser.add_argument("--suite", choices=["default", "sm"], default="default")
     parser.add_argument("--once", action="store_true")
     parser.add_argument("--stop", action="store_true")
     parser.add_argument("--traffic", action="store_true", help="only report discharges to the running network")
@@ -505,7 +506,7 @@ def main():
     if arguments.stop:
         print(f"stopped {stop_recorded(arguments.network)} processes")
         return 0
-    network = Network(arguments.network, arguments.bin, arguments.consensus)
+    network = Network(arguments.network, arguments.bin, arguments.consensus, options=[*INSTITUTIONS, "--suite", arguments.suite])
     if arguments.traffic:
         return keep_discharging(network)
     story = Story(network, arguments.verbose)

@@ -37,16 +37,16 @@ def wait_until(what: str, holds: Callable[[], object]) -> None:
         time.sleep(0.2)
 
 
-def region_network(folder: pathlib.Path, binaries: str, name: str, institutions: dict[str, str]) -> Network:
+def region_network(folder: pathlib.Path, binaries: str, name: str, institutions: dict[str, str], suite: str) -> Network:
     options = [f"--institution={node}:{rest}:vote" for node, rest in institutions.items()]
-    return Network(folder / name.lower(), binaries, nodes=tuple(institutions), options=["--name", name, *options])
+    return Network(folder / name.lower(), binaries, nodes=tuple(institutions), options=["--name", name, "--suite", suite, *options])
 
 
 class TwoRegions:
-    def __init__(self, folder: pathlib.Path, binaries: str, is_verbose: bool) -> None:
+    def __init__(self, folder: pathlib.Path, binaries: str, is_verbose: bool, suite: str) -> None:
         self.folder = folder
-        self.chengdu = region_network(folder, binaries, "Chengdu", CHENGDU)
-        self.ningbo = region_network(folder, binaries, "Ningbo", NINGBO)
+        self.chengdu = region_network(folder, binaries, "Chengdu", CHENGDU, suite)
+        self.ningbo = region_network(folder, binaries, "Ningbo", NINGBO, suite)
         self.story = Story(self.chengdu, is_verbose)
         self.desk = Settlement(self.story, expect)
         self.consoles: dict[str, str] = {}
@@ -161,12 +161,13 @@ def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--network", required=True, type=pathlib.Path)
     parser.add_argument("--bin", default="build/demo/bin")
+    parser.add_argument("--suite", choices=["default", "sm"], default="default")
     parser.add_argument("--once", action="store_true")
     parser.add_argument("--verbose", action="store_true")
     parser.add_argument("--console-port", type=first_port)
     parser.add_argument("--base-port", type=first_port)
     arguments = parser.parse_args()
-    regions = TwoRegions(arguments.network, arguments.bin, arguments.verbose)
+    regions = TwoRegions(arguments.network, arguments.bin, arguments.verbose, arguments.suite)
     try:
         print("Starting Chengdu (hospital, insurer, bureau) and Ningbo (office, 2 insurers, bureau), each with its own chain ...", flush=True)
         regions.start(arguments.console_port, arguments.base_port, has_usual_ports=not arguments.once)

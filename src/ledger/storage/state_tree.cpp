@@ -2,7 +2,7 @@
 /// few adjacent leaves. The hashes within a bucket are computed again when one of its leaves
 /// changes. Above the buckets, a node stores the hashes of its children beside the references, so
 /// that hashing it does not read the children. With millions of keys a cache miss costs as much as
-/// hash. Recursion is at most 256 deep, the number of bits in kh.
+/// a hash. Recursion is at most 256 deep, the number of bits in kh.
 ///
 /// In the store, a page is a node with its nearest descendants (docs/spec/formats.md, section 14).
 /// Pages split like those of a B-tree: the top node moves to the page above, and its children

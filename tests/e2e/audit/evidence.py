@@ -78,7 +78,7 @@ def check_refusals(net, path):
     verify(net, path)
     network.check(answer.startswith("This file was changed after it was made. Do not rely on it."), answer)
     other = net.root / "other"
-    net.run(net.programs.cli, "network", "init", other, "--test-keystores")
+    net.run(net.programs.cli, "network", "init", other, "--test-keystores", *network.SUITE_OPTION)
     answer = verify(net, path, "--language", "en", fine=(5,), genesis=other / "genesis.json")
     network.check(answer.startswith("This file does not belong to the chain of this genesis file."), answer)
 

@@ -79,7 +79,7 @@ def refuse_changed_blocks(net, block, other):
         b"header" + right[at:at + int.from_bytes(right[at - 4:at], "little")]).digest() == header_hash)
     header = right[start:start + int.from_bytes(right[start - 4:start], "little")]
     forged = header[:153] + bytes(32) + header[185:]  # state_root
-    changed.write_bytes(right.replace(header, forged).replace(header_hash, hashlib.sha256(b"header" + forged).digest()))
+    changed.write_bytes(right.replace(header, forged).replace(header_hash, network.digest(b"header" + forged)))
     refused = emergency(net, "sign", changed, "--config", config_of(net, other), fine=None)
     network.check("has another result here" in json.dumps(refused), f"a survivor executes the block: {refused}")
 

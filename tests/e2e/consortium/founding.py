@@ -68,7 +68,7 @@ def make_keys(net):
         options = ["--observer"] if name == "bureau" else ["--provider-code", CODES[name]] if name in CODES else []
         made = net.tool("keys", "new", net.root / name, "--short-name", name, "--name", f"Name of {name}", "--kind", kind,
                         "--host", "127.0.0.1", "--mesh-port", port + 2 * number, "--api-port", port + 2 * number + 1,
-                        "--region", "999999", "--test-keystores", *options)
+                        "--region", "999999", "--test-keystores", *network.SUITE_OPTION, *options)
         network.check([pathlib.Path(one).stem for one in made["profiles"]] == [f"{name}-{one}" for one in ("security", "system", "compliance")],
                       f"only administrators get keys: {made}")
         shown = net.tool("keys", "show", made["card"])

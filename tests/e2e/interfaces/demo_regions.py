@@ -33,7 +33,7 @@ def test(_make, options):
         place = pathlib.Path(directory) / "networks"
         try:
             done = subprocess.run([sys.executable, two_regions.__file__, "--network", place, "--bin", binaries, "--base-port", str(ports.free_range()),
-                                   "--console-port", str(ports.free_range())], capture_output=True, text=True, timeout=300)
+                                   "--console-port", str(ports.free_range()), *network.SUITE_OPTION], capture_output=True, text=True, timeout=300)
             print(done.stdout, flush=True)
             network.check(done.returncode == 0, f"the demonstration failed: {done.stderr[-3000:]}")
             code = play_in_browser(place, binaries, done.stdout)

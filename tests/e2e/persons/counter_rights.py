@@ -1,6 +1,5 @@
 """What the staff of one institution cannot do for a person or a claim, and what auditors learn of keys, invoices and logs."""
 
-import ctypes
 import http.client
 import itertools
 import json
@@ -18,7 +17,7 @@ from support import network
 from support import operator_view
 from support.log_senders import person, report, send, systems, write, yesterday
 from support.network import bundles, check, wait_for
-from support.phone import CARE, SODIUM, Phone
+from support.phone import CARE, Ed25519Key, Phone
 
 PERSON, OTHER = "999999198504040046", "999999198806150011"
 A, B, BUREAU, AUDITOR = "hospital-a-registrar", "hospital-b-registrar", "bureau-officer", "bureau-compliance"
@@ -56,9 +55,8 @@ def is_passed_on(net, profile, kind, content, cosignatures=()):
         python = next(one for one in (sys.executable, "/usr/bin/python3") if net.run(one, "-c", "import nacl", fine=None).returncode == 0)
         net.run(python, "-B", bundles.EXAMPLES / "clients" / "baolian_client.py", net.profile(profile), "--export", file)
     exported = dict(line.split("=", 1) for line in file.read_text().splitlines())
-    signer, secret = Phone(net, profile), ctypes.create_string_buffer(64)
-    SODIUM.crypto_sign_seed_keypair(ctypes.create_string_buffer(32), secret, bytes.fromhex(exported["seed"]))
-    signer.keys[CARE] = secret.raw
+    signer = Phone(net, profile)
+    signer.keys[CARE] = Ed25519Key(bytes.fromhex(exported["seed"]))
     operation = struct.pack("<H", kind) + secrets.token_bytes(16) + with_length(content)
     operation += struct.pack("<I", len(cosignatures)) + bytes.fromhex("".join(cosignatures))
     body = b"\1" + bytes.fromhex(exported["chain_id"] + exported["key"])

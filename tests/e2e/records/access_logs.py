@@ -2,7 +2,6 @@
 
 import contextlib
 import datetime
-import hashlib
 import json
 import pathlib
 import shutil
@@ -123,8 +122,8 @@ def check_evidence(net):
     lines = net.cli(OFFICER, "access", "lines", "--system", "his", "--number", PERSON)["lines"]
     check(len(lines) == 3 and lines[1]["text"].endswith("心电图,XN-03") and lines[1]["name"] == "林示例", lines)
     opened = net.cli(OFFICER, "access", "original", "--system", "his", "--report", answer["reported"][0]["report"])
-    hashes = b"".join(hashlib.sha256(line.encode()).digest() for line in opened["lines"])
-    check(hashlib.sha256(b"salted" + bytes.fromhex(opened["salt"]) + hashes).hexdigest() in values, "the original opens the hash")
+    hashes = b"".join(network.digest(line.encode()) for line in opened["lines"])
+    check(network.digest(b"salted" + bytes.fromhex(opened["salt"]) + hashes).hex() in values, "the original opens the hash")
     wait_for("both looks on the chain", 10, lambda: net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-a"))["count"] == asked + 2)
     topics = [one["topic"] for one in net.cli(AUDITOR, "audit", "person", "--number", PERSON)["questions"]]
     check(topics.count("other") == 1, f"the original shows the person, so that look is listed: {topics}")

@@ -1,6 +1,5 @@
 """Request ids used twice: one operation, one opening, one change of the node's own data; and the form behind a consent's commitment."""
 
-import hashlib
 import json
 import pathlib
 import re
@@ -59,7 +58,7 @@ def forms_open_their_commitment(net):
     form = net.cli("bureau-officer", "consent", "form", given["consent"])
     network.check(form["person"] == PERSON and form["form"] == "纸质-2026-001", f"form: {form}")
     canonical = bytes.fromhex(form["canonical"])
-    commitment = hashlib.sha256(b"salted" + bytes.fromhex(form["salt"]) + canonical).hexdigest()
+    commitment = network.digest(b"salted" + bytes.fromhex(form["salt"]) + canonical).hex()
     network.check(commitment == form["commitment"], "the form does not open its commitment")
     network.check(PERSON.encode() in canonical, "the form names nobody")
     return body

@@ -6,6 +6,7 @@ deadline. Nothing is taken from a node's memory or files: what is asserted comes
 
 import argparse
 import datetime
+import hashlib
 import json
 import os
 import pathlib
@@ -23,6 +24,8 @@ from support import ports  # noqa: E402
 from support.questions import Questions  # noqa: E402
 
 NODES = ["hospital-a", "hospital-b", "insurer-a", "insurer-b", "bureau"]
+SUITE = os.environ.get("BAOLIAN_SUITE", "default")  # of the networks that a test founds
+SUITE_OPTION = [] if SUITE == "default" else ["--suite", SUITE]  # earlier releases lack it
 SKIPPED = 77
 READY_S = 60
 FOLLOW_S = 10  # within which every running node has executed what one of them has certified
@@ -31,6 +34,10 @@ ACCEPT = "--accept what is shown"  # an argument of Network.cli(): a person acce
 
 class Failed(Exception):
     """An assertion of a test did not hold."""
+
+
+def digest(content):
+    return hashlib.new({"default": "sha256", "sm": "sm3"}[SUITE], content).digest()
 
 
 def check(held, what):
@@ -65,7 +72,7 @@ class Network:
         self.written = 0  # the highest height in an answer
         self.reached = {}  # node -> the height up to which its answers are known to be complete
         self.run(self.programs.cli, "network", "init", self.directory, "--test-keystores", "--currency", currency,
-                 "--consensus", consensus or programs.consensus,
+                 "--consensus", consensus or programs.consensus, *SUITE_OPTION,
                  "--base-port", ports.free_range(2 * len(institutions)), *options,
                  *[part for institution in institutions for part in ("--institution", institution)],
                  *[part for parameter in parameters for part in ("--parameter", parameter)])

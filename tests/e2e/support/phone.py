@@ -2,7 +2,6 @@
 
 import ctypes
 import ctypes.util
-import hashlib
 import http.client
 import json
 import secrets
@@ -10,14 +9,23 @@ import ssl
 import struct
 import time
 
-from support import network
+from support import network, sm2
+from support.network import digest
 
 CARE = "00" * 32
 SODIUM = ctypes.CDLL(ctypes.util.find_library("sodium"))
 
 
-def sha256(content):
-    return hashlib.sha256(content).digest()
+class Ed25519Key:
+    def __init__(self, seed=None):
+        public, self.secret = ctypes.create_string_buffer(32), ctypes.create_string_buffer(64)
+        SODIUM.crypto_sign_seed_keypair(public, self.secret, seed or secrets.token_bytes(32))
+        self.public = b"\1" + public.raw
+
+    def sign(self, message):
+        out = ctypes.create_string_buffer(64)
+        SODIUM.crypto_sign_detached(out, None, message, ctypes.c_ulonglong(len(message)), self.secret)
+        return out.raw
 
 
 class Phone:
@@ -27,22 +35,20 @@ class Phone:
         self.keys = {}
 
     def key(self, audience=CARE):
-        public, secret = ctypes.create_string_buffer(32), ctypes.create_string_buffer(64)
-        SODIUM.crypto_sign_seed_keypair(public, secret, secrets.token_bytes(32))
-        return "01" + self.keys.setdefault(audience, secret.raw)[32:].hex()
+        if audience not in self.keys:
+            self.keys[audience] = {"default": Ed25519Key, "sm": sm2.Key}[network.SUITE]()
+        return self.keys[audience].public.hex()
 
     def signature(self, audience, kind, content):
-        signed = b"baolian1" + bytes([kind]) + bytes.fromhex(self.node["chain_id"]) + bytes(8) + sha256(content)
-        out = ctypes.create_string_buffer(64)
-        SODIUM.crypto_sign_detached(out, None, signed, ctypes.c_ulonglong(len(signed)), self.keys[audience])
-        return out.raw
+        signed = b"baolian1" + bytes([kind]) + bytes.fromhex(self.node["chain_id"]) + bytes(8) + digest(content)
+        return self.keys[audience].sign(signed)
 
     def send(self, target, content=None):
         """HTTP status and answer; a POST if there is content."""
         method, body = ("GET", b"") if content is None else ("POST", json.dumps(content).encode())
         now, nonce = int(time.time() * 1000), secrets.token_bytes(16)
         request = b"".join(struct.pack("<I", len(text)) + text.encode() for text in (method, target))
-        request += sha256(body) + struct.pack("<Q", now) + nonce + bytes.fromhex(self.node["fingerprint"])
+        request += digest(body) + struct.pack("<Q", now) + nonce + bytes.fromhex(self.node["fingerprint"])
         header = f"Baolian key={self.key()}, time={now}, nonce={nonce.hex()}, signature={self.signature(CARE, 12, request).hex()}"
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
@@ -63,7 +69,7 @@ class Phone:
         """The body for /v1/my/operations."""
         who = b"\4" + bytes.fromhex(self.key(prepared["audience"]))
         when = struct.pack("<QQ", 0, int(time.time() * 1000) + 300_000)
-        operation = sha256(b"operation" + struct.pack("<H", prepared["kind"]) + bytes.fromhex(prepared["content"]))
+        operation = digest(b"operation" + struct.pack("<H", prepared["kind"]) + bytes.fromhex(prepared["content"]))
         signature = self.signature(prepared["audience"], 2, who + bytes.fromhex(prepared["institution"]) + when + operation)
         return {"request_id": secrets.token_hex(16), "kind": prepared["kind"], "content": prepared["content"],
                 "cosignatures": [*prepared["cosignatures"], (who + when + signature).hex()]}

@@ -5,6 +5,7 @@ export type DemoLogin = { name: string; roles: string[]; passphrase: string; log
 export type Config = {
   chain_id: string;
   chain_name: string;
+  suite: 'default' | 'sm';
   institution: string;
   institution_name: string;
   institution_kinds: string[];

@@ -1,10 +1,10 @@
 import type { NewMember } from '../worker/new_member';
 import type * as signers from '../worker/signers';
 import type { Task } from '../worker/worker';
-import { config } from './config';
+import { type Config, config } from './config';
 import { Problem } from './problem';
 
-declare const WORKER_URL: string;
+declare const WORKER_URLS: Record<Config['suite'], string>;
 
 type Signers = typeof signers;
 type Reply = { id: number; result?: unknown; problem?: { code: string; message: string } };
@@ -49,7 +49,7 @@ export class KeyWorker {
 
   #start() {
     this.close();
-    this.#worker = new Worker(WORKER_URL, { type: 'module' });
+    this.#worker = new Worker(WORKER_URLS[config.suite], { type: 'module' });
     this.#worker.onmessage = ({ data }: MessageEvent<Reply>) => this.#waiting.get(data.id)?.(data);
     this.#worker.onerror = () => this.close('worker_failed');
   }

@@ -17,6 +17,7 @@ export async function buildVerifyPage(licenses) {
     outdir: 'verify',
     write: false,
     bundle: true,
+    external: ['crypto'],
     minify: true,
     format: 'esm',
     target: ['chrome100', 'firefox114', 'safari15.4'],

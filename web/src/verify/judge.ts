@@ -1,5 +1,6 @@
 // Verifies one file, with the verdicts and sentences of `baolian verify`.
 import type { GivenFile } from './files';
+import { sha256 } from './node_crypto';
 import {
   type AnswerFile,
   canonicalFile,
@@ -12,7 +13,6 @@ import {
   readOpened,
   type Sentence,
   type State,
-  sha256,
   type Texts,
   type Verification,
   verifyAnswer,

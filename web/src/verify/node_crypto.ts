@@ -1,14 +1,17 @@
-// The three functions of node:crypto that tests/verifier calls, on libsodium. Await `ready` first.
+// The three functions of node:crypto that tests/verifier calls, on libsodium and sm-crypto-v2. Await `ready` first.
 import sodium from 'libsodium-wrappers-sumo';
+import { sm3 } from 'sm-crypto-v2';
 
 export const ready = sodium.ready;
 
-/** SHA-256, with a hexadecimal digest. */
-export function createHash() {
-  const state = sodium.crypto_hash_sha256_init();
+export const sha256 = (bytes: Uint8Array) => sodium.to_hex(sodium.crypto_hash_sha256(bytes));
+
+/** With a hexadecimal digest. */
+export function createHash(name: 'sha256' | 'sm3') {
+  const parts: Uint8Array[] = [];
   return {
-    update: (part: Uint8Array | string) => sodium.crypto_hash_sha256_update(state, part),
-    digest: () => sodium.to_hex(sodium.crypto_hash_sha256_final(state)),
+    update: (part: Uint8Array | string) => parts.push(Buffer.from(part)),
+    digest: () => ({ sha256, sm3 })[name](Buffer.concat(parts)),
   };
 }
 

@@ -88,7 +88,6 @@ export const ExecCertificate: Format<Certificate>;
 export const TrailLink: Format<TrailLink>;
 
 export function parseJson(text: string): unknown;
-export function sha256(bytes: Uint8Array): string;
 export function headerHash(header: Header): string;
 export function readGenesis(bytes: Uint8Array): Genesis;
 export function chainIdOf(genesis: Genesis): string;

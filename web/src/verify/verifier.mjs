@@ -10,7 +10,7 @@ export {
   readGenesis,
 } from '../../../tests/verifier/chain.mjs';
 export { canonicalFile } from '../../../tests/verifier/codec.mjs';
-export { headerHash, sha256 } from '../../../tests/verifier/crypto.mjs';
+export { headerHash } from '../../../tests/verifier/crypto.mjs';
 export { makeFacts, readEvidence, verifyEvidence } from '../../../tests/verifier/evidence.mjs';
 export { parseJson } from '../../../tests/verifier/json.mjs';
 export { checkOpened, readOpened } from '../../../tests/verifier/opened.mjs';

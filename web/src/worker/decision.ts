@@ -3,7 +3,7 @@
 import sodium from 'libsodium-wrappers-sumo';
 import { decode, encode, u64 } from '../../../tests/verifier/codec.mjs';
 import { ClaimsDecide } from '../../../tests/verifier/operations.mjs';
-import { fromHex, type Key, mustAgree, sha256, toHex } from './key';
+import { digest, fromHex, type Key, mustAgree, toHex } from './key';
 
 const CLAIMS_DECIDE = 403;
 
@@ -51,7 +51,7 @@ export function decision(
   key: Key,
   { proposal, claim, asksForPaper, payableFen, grantedFen, contentHash, notAfterMs }: SelectedDecision,
 ) {
-  const content_hash = toHex(sha256(fromHex(proposal.content)));
+  const content_hash = toHex(digest(fromHex(proposal.content)));
   mustAgree((contentHash ?? content_hash) === content_hash, 'proposal');
   const keptFen = grantedFen === undefined ? proposal.kept_fen : payableFen - grantedFen;
   mustAgree(payableFen >= 0 && proposal.kept_fen >= 0, 'sum');

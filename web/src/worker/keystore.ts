@@ -3,6 +3,7 @@
 import sodium from 'libsodium-wrappers-sumo';
 import { bytes, decode, encode, list, struct, text } from '../../../tests/verifier/codec.mjs';
 import { Problem } from '../core/problem';
+import { NONCE_BYTES, suite } from './suite';
 
 export type Entry = { name: string; secret: string };
 
@@ -15,8 +16,7 @@ const Entries = list(
   1024,
 );
 const SALT_AT = 2;
-const NONCE_AT = 18;
-const HEADER_BYTES = 42;
+const HEADER_BYTES = 18;
 const INTERACTIVE = 2;
 const COSTS = new Map([
   [1, { passes: 3, memory: 256 << 20 }],
@@ -26,18 +26,17 @@ const COSTS = new Map([
 
 function deriveKey(header: Uint8Array, passphrase: string): Uint8Array {
   const cost = COSTS.get(header[1] ?? 0);
-  if (header.length < HEADER_BYTES || header[0] !== 1 || !cost) throw new Problem('bad_login_file');
-  const salt = header.subarray(SALT_AT, NONCE_AT);
+  if (header[0] !== suite.keystoreVersion || !cost) throw new Problem('bad_login_file');
+  const salt = header.subarray(SALT_AT);
   return sodium.crypto_pwhash(32, passphrase, salt, cost.passes, cost.memory, sodium.crypto_pwhash_ALG_ARGON2ID13);
 }
 
 export function openKeystore(file: Uint8Array, passphrase: string): Entry[] {
+  if (file.length < HEADER_BYTES + NONCE_BYTES) throw new Problem('bad_login_file');
   const header = file.subarray(0, HEADER_BYTES);
   const key = deriveKey(header, passphrase);
   try {
-    const sealed = file.subarray(HEADER_BYTES);
-    const plain = sodium.crypto_aead_xchacha20poly1305_ietf_decrypt(null, sealed, header, header.subarray(NONCE_AT), key);
-    return decode(Entries, Buffer.from(plain));
+    return decode(Entries, Buffer.from(suite.decrypt(key, header, file.subarray(HEADER_BYTES))));
   } catch {
     throw new Problem('bad_passphrase');
   }
@@ -45,11 +44,8 @@ export function openKeystore(file: Uint8Array, passphrase: string): Entry[] {
 
 /** With a cost that a phone can bear. */
 export function sealKeystore(entries: Entry | Entry[], passphrase: string): Uint8Array {
-  const header = Uint8Array.of(1, INTERACTIVE, ...sodium.randombytes_buf(HEADER_BYTES - SALT_AT));
+  const header = Uint8Array.of(suite.keystoreVersion, INTERACTIVE, ...sodium.randombytes_buf(HEADER_BYTES - SALT_AT));
   const key = deriveKey(header, passphrase);
   const plain = encode(Entries, [entries].flat());
-  return Buffer.concat([
-    header,
-    sodium.crypto_aead_xchacha20poly1305_ietf_encrypt(plain, header, null, header.subarray(NONCE_AT), key),
-  ]);
+  return Buffer.concat([header, suite.encrypt(key, header, plain)]);
 }

@@ -4,7 +4,7 @@ import * as codec from '../../../tests/verifier/codec.mjs';
 import { codeName } from '../../../tests/verifier/codes.mjs';
 import { parseJson } from '../../../tests/verifier/json.mjs';
 import { Member, Transaction, TransactionBody } from '../../../tests/verifier/schemas.mjs';
-import { fromHex, type Key, mustAgree, sha256, toHex } from './key';
+import { digest, fromHex, type Key, mustAgree, toHex } from './key';
 import { outletMember } from './outlet';
 import { type Draft, proposalContent } from './proposal';
 
@@ -84,7 +84,7 @@ export function membership(key: Key, selected: Act & { request_id: string; nonce
     expires_at: selected.notAfterMs,
     operations: [{ kind: KINDS[selected.act], request_id: selected.request_id, content, cosignatures: [] }],
   };
-  const signed = encode(Transaction, { body, signature: key.sign('transaction', sha256(encode(TransactionBody, body))) });
+  const signed = encode(Transaction, { body, signature: key.sign('transaction', digest(encode(TransactionBody, body))) });
   return Buffer.concat([VERSION, encode(list(bytes(1, signed.length), 1, 1), [toHex(signed)])]);
 }
 

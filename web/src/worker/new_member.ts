@@ -4,6 +4,7 @@ import sodium from 'libsodium-wrappers-sumo';
 import { Role } from '../../../tests/verifier/schemas.mjs';
 import { Key, type NodeIdentity, toHex } from './key';
 import { sealKeystore } from './keystore';
+import { suite } from './suite';
 
 export const NO_END_MS = Date.UTC(9999, 11, 31, 23, 59, 59);
 
@@ -16,7 +17,7 @@ export function newMember(node: NodeIdentity, roles: string[], passphrase: strin
     id: toHex(sodium.randombytes_buf(32)),
     kind: 'person',
     signing_key: new Key(signing, node).publicKey,
-    encryption_key: `02${toHex(sodium.crypto_box_seed_keypair(encryption).publicKey)}`,
+    encryption_key: suite.encryptionKey(encryption),
     roles: [...roles].sort(Role.compare),
     valid_from: '0',
     valid_to: String(NO_END_MS),

@@ -3,8 +3,9 @@
 import sodium from 'libsodium-wrappers-sumo';
 import * as codec from '../../../tests/verifier/codec.mjs';
 import { parseJson } from '../../../tests/verifier/json.mjs';
-import { fromHex, Key, sha256, toHex } from './key';
+import { digest, fromHex, Key, toHex } from './key';
 import { NO_END_MS } from './new_member';
+import { suite } from './suite';
 
 const { fixed, struct, text, version } = codec;
 const SOFTWARE_BYTES_MAX = 64;
@@ -23,7 +24,7 @@ export function readOutletCard(_: Key, file: string): OutletCard | null {
     const whole = `outlet ${code} ${name}`;
     const { read } = new TextEncoder().encodeInto(whole, new Uint8Array(SOFTWARE_BYTES_MAX));
     return {
-      id: toHex(sha256(Buffer.concat([Buffer.from('outlet'), fromHex(key)]))),
+      id: toHex(digest(Buffer.concat([Buffer.from('outlet'), fromHex(key)]))),
       code,
       name,
       key,
@@ -42,7 +43,7 @@ export function outletMember(key: Key, file: string, responsible: string) {
       id: card.id,
       kind: 'system',
       signing_key: new Key(sodium.randombytes_buf(32), key.node).publicKey,
-      encryption_key: `02${toHex(sodium.crypto_box_keypair().publicKey)}`,
+      encryption_key: suite.encryptionKey(sodium.randombytes_buf(32)),
       roles: ['gateway'],
       valid_from: 0n,
       valid_to: BigInt(NO_END_MS),

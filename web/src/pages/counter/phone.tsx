@@ -29,7 +29,7 @@ function Register({ person, onRegistered }: ForPerson & { onRegistered: () => vo
   const admit = async (client: Client) => {
     const key = normalized(code).replace(/\s/g, '').toLowerCase();
     if (!isChecked) throw badInput(words.checkCard);
-    if (!/^01[0-9a-f]{64}$/.test(key)) throw badInput(words.wrongCode);
+    if (!/^0[134][0-9a-f]{64}$/.test(key)) throw badInput(words.wrongCode);
     await client.post('/v1/phones', { body: { person, key, form: formNumber(form) } });
     setAdmitted(key);
   };
