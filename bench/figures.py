@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
-"""Measures the figures of the manual, and writes the table of docs/benchmarks.md. The machine should do nothing else meanwhile."""
+"""Measures the figures of the manual, and writes the table of docs/benchmarks.md. The machine should do nothing else meanwhile.
+With --suite sm, it measures both suites in turns, and writes the table of docs/reference/suite-speed.md."""
 from __future__ import annotations
 
 import argparse
+import itertools
+import math
 import os
 import re
 import statistics
@@ -13,6 +16,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
 PAGE = ROOT / "docs" / "benchmarks.md"
+SUITE_PAGE = ROOT / "docs" / "reference" / "suite-speed.md"
 BEGIN, END = "<!-- bench/figures.py writes from here -->\n", "<!-- to here -->\n"
 NUMBER = r"([\d,.]+)"
 
@@ -59,12 +63,14 @@ BENCHMARKS = [
 ]
 
 
-def measure(benchmark: Benchmark, programs: Path) -> list[float]:
+def measure(benchmark: Benchmark, programs: Path, suite: str) -> list[float]:
     """One run. Some commands end with 1 after a missed target, so only a missing figure is an error."""
     words = benchmark.command.replace("$BIN", str(programs)).split()
     runner = {".py": [sys.executable, "-B"], ".sh": ["bash"]}.get(Path(words[0]).suffix)
-    command = [*runner, *words] if runner else [str(programs / words[0]), *words[1:]]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    command = [*runner, *words] if runner else [str(programs / words[0]), *words[1:], "--suite", suite]
+    done = subprocess.run(command, cwd=ROOT, env=os.environ | {"BAOLIAN_SUITE": suite}, capture_output=True, text=True, check=False)
+    if "NOT carried" in done.stdout and suite != "default":
+        return [math.nan] * len(benchmark.figures)
     if "NOT carried" in done.stdout:
         sys.exit(f"this machine did not carry the load of {benchmark.command}:\n{done.stdout}")
     values = []
@@ -85,33 +91,50 @@ def rows_of(benchmark: Benchmark, runs: list[list[float]]) -> list[str]:
     return rows
 
 
-def heading(programs: Path, runs: int) -> str:
+def compared_rows(benchmark: Benchmark, default: list[list[float]], other: list[list[float]]) -> list[str]:
+    rows = []
+    for figure, usual, national in zip(benchmark.figures, zip(*default), zip(*other)):
+        first, second = statistics.median(usual), statistics.median(national)
+        compared = "not carried | " if math.isnan(second) else f"{second:,.0f} | {second / first:.2f}"
+        rows.append(f"| {figure.load} | {first:,.0f} {figure.unit} | {compared} | {len(usual)} |")
+    return rows
+
+
+def write_table(page: Path, lines: list[str]) -> None:
+    before, _, rest = page.read_text(encoding="utf-8").partition(BEGIN)
+    page.write_text(before + BEGIN + "\n" + "\n".join(lines) + "\n\n" + END + rest.partition(END)[2], encoding="utf-8")
+    print(*lines, sep="\n")
+
+
+def heading(programs: Path) -> str:
     version = subprocess.run([programs / "baoliand", "--version"], capture_output=True, text=True, check=True).stdout.splitlines()[0]
     processor = re.findall(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text(encoding="utf-8")) or [os.uname().machine]
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
-    return (f"Measured with `{version}` on {os.cpu_count()} cores ({processor[0]}) and {memory:.0f} GiB. "
-            f"The spread is the lowest and highest of {runs} runs.")
+    return f"Measured with `{version}` on {os.cpu_count()} cores ({processor[0]}) and {memory:.0f} GiB."
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--programs", type=Path, default=ROOT / "build/release/bin", metavar="DIR", help="default: build/release/bin")
     parser.add_argument("--runs", type=int, default=3, metavar="N", help="of each timed load, in turns (default: %(default)s)")
+    parser.add_argument("--suite", choices=["sm"], help="compare it with the default")
     options = parser.parse_args()
     if options.runs < 1:
         parser.error("--runs must be at least 1")
     programs = options.programs.resolve()
-    results: list[list[list[float]]] = [[] for _ in BENCHMARKS]
-    for run in range(options.runs):
-        for benchmark, runs in zip(BENCHMARKS, results):
-            if run == 0 or benchmark.is_repeated:
-                runs.append(measure(benchmark, programs))
-                print(f"run {run + 1}, {benchmark.figures[0].load}: {runs[-1]}", file=sys.stderr)
-    rows = [row for benchmark, runs in zip(BENCHMARKS, results) for row in rows_of(benchmark, runs)]
-    table = [heading(programs, options.runs), "", "| load | median | spread | command |", "|---|---|---|---|", *rows, ""]
-    before, _, rest = PAGE.read_text(encoding="utf-8").partition(BEGIN)
-    PAGE.write_text(before + BEGIN + "\n" + "\n".join(table) + "\n" + END + rest.partition(END)[2], encoding="utf-8")
-    print(*table, sep="\n")
+    suites = ["default", options.suite] if options.suite else ["default"]
+    results: dict[str, list[list[list[float]]]] = {suite: [[] for _ in BENCHMARKS] for suite in suites}
+    for run, (place, benchmark), suite in itertools.product(range(options.runs), enumerate(BENCHMARKS), suites):
+        if run == 0 or benchmark.is_repeated:
+            results[suite][place].append(measure(benchmark, programs, suite))
+            print(f"run {run + 1}, {suite}, {benchmark.figures[0].load}: {results[suite][place][-1]}", file=sys.stderr)
+    if options.suite:
+        rows = [row for one in zip(BENCHMARKS, results["default"], results[options.suite]) for row in compared_rows(*one)]
+        write_table(SUITE_PAGE, [heading(programs), "", "| load | default | `sm` | ratio | runs |", "|---|---|---|---|---|", *rows])
+        return
+    rows = [row for benchmark, runs in zip(BENCHMARKS, results["default"]) for row in rows_of(benchmark, runs)]
+    write_table(PAGE, [f"{heading(programs)} The spread is the lowest and highest of {options.runs} runs.", "",
+                       "| load | median | spread | command |", "|---|---|---|---|", *rows])
 
 
 if __name__ == "__main__":

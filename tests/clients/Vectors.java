@@ -1,6 +1,6 @@
 import java.util.*;
 
-/** Prints the header of each METHOD TARGET HEX_BODY, with the inputs of docs/integrate/api.md. */
+/** Prints the header of each METHOD TARGET HEX_BODY, with the inputs of docs/reference/request-vectors.md. */
 class Vectors {
   public static void main(String[] words) throws Exception {
     var hex = HexFormat.of();

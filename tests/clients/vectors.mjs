@@ -1,4 +1,4 @@
-// Prints the header of each METHOD TARGET HEX_BODY, with the inputs of docs/integrate/api.md.
+// Prints the header of each METHOD TARGET HEX_BODY, with the inputs of docs/reference/request-vectors.md.
 import { authorization } from '../../examples/clients/baolian_client.mjs';
 
 const counted = Buffer.from([...Array(96).keys()]);

@@ -190,8 +190,11 @@ foreach(script ${on_sm})
   baolian_e2e(${script}_sm SCRIPT ${script})
   get_filename_component(name ${script} NAME)
   set_property(TEST e2e_${name}_sm APPEND PROPERTY ENVIRONMENT BAOLIAN_SUITE=sm
-    "BAOLIAN_STORIES=administration counter desk shell_login verify")
+    "BAOLIAN_STORIES=administration,counter,desk,shell_login,verify")
 endforeach()
+if(BAOLIAN_NPM)
+  set_tests_properties(e2e_console_stories_sm PROPERTIES TIMEOUT 1800 COST 300)
+endif()
 foreach(part rates workloads)
   add_test(NAME e2e_bench_${part}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/runtime/bench.py --bench $<TARGET_FILE:baolian-bench> --part ${part})

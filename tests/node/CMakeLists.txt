@@ -8,7 +8,7 @@ baolian_test(baolian_node_replica_test LABEL unit
 baolian_test(baolian_node_parts_test LABEL unit
   SOURCES runtime/idempotent_submission_test.cpp runtime/administrator_term_test.cpp runtime/local_store_test.cpp runtime/log_limit_test.cpp runtime/api_auth_test.cpp runtime/api_fields_test.cpp runtime/config_test.cpp runtime/consent_forms_test.cpp consortium/emergency_plan_test.cpp persons/enrolled_persons_test.cpp runtime/json_file_test.cpp persons/letters_test.cpp runtime/mesh_transport_test.cpp records/delivery_parts_test.cpp runtime/peers_test.cpp runtime/reconciler_test.cpp records/storage_shares_test.cpp
           consortium/network_init_test.cpp runtime/commitment_openings_test.cpp runtime/outbox_test.cpp claims/unfiled_encounters_test.cpp runtime/refusal_test.cpp runtime/request_pool_test.cpp
-          claims/claim_work_test.cpp claims/overpayments_test.cpp interfaces/interfaces_test.cpp runtime/signing_pause_test.cpp runtime/staff_log_test.cpp runtime/submitter_test.cpp ../ledger/fixture.cpp
+          claims/claim_work_test.cpp claims/overpayments_test.cpp interfaces/interfaces_test.cpp runtime/signing_pause_test.cpp runtime/sealed_fields_test.cpp runtime/staff_log_test.cpp runtime/submitter_test.cpp ../ledger/fixture.cpp
   ALONE persons/notification_outbox_test.cpp claims/payment_outbox_test.cpp claims/payment_service_test.cpp runtime/submission_queue_test.cpp claims/pending_decisions_test.cpp runtime/readiness_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json spdlog::spdlog)
 baolian_test(baolian_node_settlement_test LABEL unit

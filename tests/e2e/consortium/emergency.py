@@ -1,7 +1,6 @@
 """Two of four validators lose their disks, which is one too many: the chain stops. With a plan signed by three institutions the
 two that are left go on. No acknowledged operation is lost, and a lost validator returns by vote."""
 
-import hashlib
 import json
 import os
 import pathlib
@@ -75,8 +74,8 @@ def refuse_changed_blocks(net, block, other):
     right, changed = block.read_bytes(), net.root / "changed.block"
     certificate = right[-119:-1]  # with the maker's signature; the last byte says that no epoch has ended
     header_hash = certificate[16:48]
-    start = next(at for at in range(len(right) - 4, 0, -1) if hashlib.sha256(
-        b"header" + right[at:at + int.from_bytes(right[at - 4:at], "little")]).digest() == header_hash)
+    start = next(at for at in range(len(right) - 4, 0, -1) if network.digest(
+        b"header" + right[at:at + int.from_bytes(right[at - 4:at], "little")]) == header_hash)
     header = right[start:start + int.from_bytes(right[start - 4:start], "little")]
     forged = header[:153] + bytes(32) + header[185:]  # state_root
     changed.write_bytes(right.replace(header, forged).replace(header_hash, network.digest(b"header" + forged)))

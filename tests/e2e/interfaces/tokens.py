@@ -155,7 +155,7 @@ def check_clients(net, member):
     other = net.root / "other.key"
     other.write_text(re.sub(r"fingerprint=\w+", "fingerprint=" + "0" * 64, key.read_text()))
     net.run("javac", "-d", net.root, CLIENTS / "BaolianClient.java", drivers / "Vectors.java")
-    manual = (ROOT / "docs" / "integrate" / "api.md").read_text(encoding="utf-8")
+    manual = (ROOT / "docs" / "reference" / "request-vectors.md").read_text(encoding="utf-8")
     vectors = re.findall(r"(?m)^\| `(\w+) (\S+)`(?: with `(.*)`)? \| `(\w{128})` \|", manual)
     check(len(vectors) == 3, vectors)
     header = re.search(r"Baolian key=01.*signature=", manual)[0]
