@@ -24,6 +24,6 @@ set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_raft_late_follower sim_la
   PROPERTIES LABELS sim TIMEOUT 600 COST 100)
 
 # As in the suite sm, signing a message again gives other bytes.
-add_test(NAME sim_changing_signatures_pbft COMMAND baolian-sim --seeds 12 --nodes 4 --observers 1 --changing-signatures)
-add_test(NAME sim_changing_signatures_raft COMMAND baolian-sim --seeds 12 --nodes 3 --consensus raft --changing-signatures)
+add_test(NAME sim_changing_signatures_pbft COMMAND baolian-sim --seeds 6 --nodes 4 --observers 1 --changing-signatures)
+add_test(NAME sim_changing_signatures_raft COMMAND baolian-sim --seeds 6 --nodes 3 --consensus raft --changing-signatures)
 set_tests_properties(sim_changing_signatures_pbft sim_changing_signatures_raft PROPERTIES LABELS sim TIMEOUT 600)

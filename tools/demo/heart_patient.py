@@ -85,7 +85,7 @@ class HeartPatient:
         key, passphrase = self.network.directory / "patient.key", self.network.directory / "patient.passphrase"
         passphrase.write_text("words of the demonstration", encoding="utf-8")
         own = ("--person-key", str(key), "--key-passphrase-file", str(passphrase))
-        self.network.run(["consent", "new-key", *own[1:]])
+        self.network.ask("bureau-officer", "consent", "new-key", *own[1:])
         self.network.ask(BUREAU, "consent", "register-key", "--person", PERSON, *own, "--form", "counter-0021")
         policies, claims, accesses = (self.network.ask(BUREAU, "my", what, *own)[what] for what in ("policies", "claims", "accesses"))
         self.expect(len(policies) == 1 and len(claims) == 1, f"one policy and one claim were expected: {policies} {claims}")

@@ -65,7 +65,7 @@ def mixed_files_are_refused(net, plain):
             ((plain.genesis, "--suite"), new_keys(net, work / "late", "--suite", "sm", "--joins", plain.genesis, fine=(1,))),
             ((mixed, keystore), net.cli("mixed", "node", "status", fine=(1,))),
             ((net.profile(SECURITY), usual["card"]), net.cli(SECURITY, "gov", "propose", "--add", usual["card"], "--reason", "x", fine=(1,)))):
-        check(answer["error"] == "wrong_chain" and all(str(name) in answer["message"] for name in names), f"{names}: {answer}")
+        check(answer["code"] == "wrong_chain" and all(str(name) in answer["message"] for name in names), f"{names}: {answer}")
     check(files_below(work) == before, "nothing was written")
 
     node = net.directory / "nodes" / "insurer-b"
