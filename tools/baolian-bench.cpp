@@ -52,8 +52,8 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
   app.add_option_function<std::string>(
          "--suite",
          [](const std::string& name) {
-           ASSERT(crypto::select_suite(*enum_from_name<crypto::Suite>(name), "the option --suite")
-                      .has_value());
+           ASSERT(
+               crypto::select_suite(*enum_from_name<crypto::Suite>(name), "--suite").has_value());
          },
          "default, or sm: SM2, SM3 and SM4")
       ->check(CLI::IsMember({"default", "sm"}));

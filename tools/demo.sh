@@ -46,7 +46,7 @@ while (($# > 0)); do
       exec python3 tools/demo/scenario.py --network "$network" --stop
       ;;
     -h | --help)
-      sed -n '2,14s/^# \{0,1\}//p' "$0"
+      sed -n '2,14s/^# \{0,1\}//p' tools/demo.sh
       exit 0
       ;;
     *)

@@ -13,7 +13,7 @@ case $#:${1-} in
   1:--rest) part=rest ;;
   1:--full) part=full ;;
   1:-h | 1:--help)
-    sed -n '2,7s/^# \{0,1\}//p' "$0"
+    sed -n '2,7s/^# \{0,1\}//p' tools/test.sh
     exit 0
     ;;
   *)

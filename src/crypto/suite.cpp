@@ -55,10 +55,11 @@ Result<void> select_suite(Suite wanted, std::string_view source) {
     selected_suite = choice.suite = wanted;
   }
   if (choice.suite == wanted) return ok();
-  return fail(Errc::wrong_chain, std::string(source) + " has the suite '" +
-                                     std::string(enum_name(wanted)) + "', but " + choice.source +
-                                     " has the suite '" + std::string(enum_name(choice.suite)) +
-                                     "'. All files of a network have one suite");
+  return fail(
+      Errc::wrong_chain,
+      std::string(source) + " has the suite '" + std::string(enum_name(wanted)) + "', but " +
+          choice.source + " has the suite '" + std::string(enum_name(choice.suite)) +
+          "'. All files of a network have one suite; make the wrong one again with --suite");
 }
 
 void presume_suite(Suite presumed, std::string_view source) {

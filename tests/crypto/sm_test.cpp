@@ -67,7 +67,7 @@ TEST_CASE_METHOD(SmSuite, "a file of the other suite is refused with both names"
   CHECK(select_suite(Suite::sm, "another.json"));
   CHECK(select_suite(Suite::standard, "old.json").error().context ==
         "old.json has the suite 'default', but sm.json has the suite 'sm'. All files of a network "
-        "have one suite");
+        "have one suite; make the wrong one again with --suite");
   const auto old = Keystore::load("tests/golden/v1/network/node.keystore", passphrase);
   CHECK(old.error().context.starts_with("tests/golden/v1/network/node.keystore has the suite"));
 }

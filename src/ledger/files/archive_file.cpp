@@ -116,7 +116,10 @@ Result<ArchiveFile> ArchiveFile::open(const std::string& path) {
   const auto lines_bytes = static_cast<std::size_t>(index_bytes);
   out.hash_ = Hash::from(BytesView(rest).last(Hash::kSize));
   if (hash_over(head, BytesView(rest).first(lines_bytes + kCountBytes)) != out.hash_) {
-    return corrupt(place, "head, index and the hash behind them do not belong together");
+    return corrupt(place,
+                   "head, index and the hash behind them do not belong together, unless the file "
+                   "is of another suite than '" +
+                       std::string(enum_name(crypto::suite())) + "'");
   }
   TRY(out.index_, read_index(BytesView(rest).first(lines_bytes), place, out.head_));
   return out;

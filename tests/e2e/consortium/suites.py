@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import shutil
 import sys
 
@@ -53,6 +54,11 @@ def mixed_files_are_refused(net, plain):
     usual = new_keys(net, work / "usual", "--profile", net.profile(SECURITY))
     check((national["suite"], usual["suite"]) == ("sm", "default"), "a profile chooses no suite for new keys")
     check(new_keys(net, work / "joining", "--joins", net.genesis)["suite"] == "sm", "the genesis does")
+    check(tool(net, "keys", "show", national["card"])["suite"] == "sm", "a card shows its suite")
+    check(tool(net, "keys", "show", work / "national" / "nodes" / "national" / "node.keystore")["entries"], "a keystore shows its entries")
+    product = ("product", "check", network.bundles.EXAMPLES / "products" / "counter-city.json")
+    hashes = [tool(net, *options, *product) for options in ((), ("--suite", "sm"), ("--profile", net.profile(SECURITY)))]
+    check([one["hash_algorithm"] for one in hashes] == ["SHA-256", "SM3", "SM3"], "a printed hash names its algorithm")
     profile = json.loads(net.profile(SECURITY).read_text(encoding="utf-8"))
     keystore = plain.profile(SECURITY).with_suffix(".keystore")
     mixed = net.profile("mixed")
@@ -82,16 +88,30 @@ def chains_refuse_the_other_keys(net, plain):
         file = base.with_suffix(".request.json")
         request = json.loads(file.read_text(encoding="utf-8"))
         file.write_text(json.dumps(request | {"institution": own.institution("hospital-a")}), encoding="utf-8")
-        own.cli(SECURITY, "member", "enrol", file, fine=(1, 3))
+        check("has the suite" in own.cli(SECURITY, "member", "enrol", file, fine=(1,))["message"], "a request names its suite by its key")
+        # With the own suite's signing key, it reaches the chain.
+        request["member"] |= {"signing_key": own.cli(SECURITY, "consent", "new-key", own.root / "spare.key", "--key-passphrase-file", file)["key"]}
+        mixed = own.root / "mixed.request.json"
+        mixed.write_text(json.dumps(request | {"institution": own.institution("hospital-a")}), encoding="utf-8")
+        own.cli(SECURITY, "member", "enrol", mixed, fine=(3,))
         check(request["member"]["id"] not in json.dumps(own.cli(SECURITY, "member", "list")), "the user was not enrolled")
-        office = {"address": "127.0.0.1:1", "fingerprint": "11" * 32, "key": request["member"]["signing_key"]}
+        office = {"address": "127.0.0.1:1", "fingerprint": "11" * 32, "key": json.loads(file.read_text(encoding="utf-8"))["member"]["signing_key"]}
         file.write_text(json.dumps({"type": "regions", "regions": [{"code": "510100", "name": "成都", "chain_id": "22" * 32, "office": office}]}),
                         encoding="utf-8")
         refused = own.cli("bureau-officer", "catalog", "publish", file, fine=(1, 3))
         check("such regions exchange no bills" in refused["message"], refused)
 
 
+def check_of_vector():
+    page = (ROOT / "docs" / "reference" / "request-vectors.md").read_text(encoding="utf-8").partition("## The suite sm")[2]
+    _, key, described, signature = re.findall(r"`([0-9a-f]{64,})`", page)
+    signed = b"baolian1\x0c" + bytes(range(32, 64)) + bytes(8) + bytes.fromhex(described)
+    return ["node", "--input-type=module", "-e", f"""import {{ isValidSm2Signature }} from '{ROOT / "tests/verifier/sm2.mjs"}';
+        process.exit(isValidSm2Signature('{key}', Buffer.from('{signed.hex()}', 'hex'), '{signature}') ? 0 : 1);"""]
+
+
 def examples_work(net):
+    net.run(*check_of_vector())
     path = f"/usr/share/java/bcprov.jar:{net.root}"
     net.run("javac", "-cp", path, "-d", net.root, *CLIENTS.glob("*.java"), ROOT / "tests" / "clients" / "SmValues.java")
     values = dict(line.split() for line in (GOLDEN / "values.txt").read_text(encoding="utf-8").splitlines())

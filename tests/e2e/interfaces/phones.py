@@ -189,7 +189,8 @@ def test(make, _options):
     removal(net, reversals(net, other, claim), other)
     key_in_a_file(net)
     new_consent(net, policies[2])
-    city_portal.test(net)
+    if network.SUITE == "default":  # the example portal has only PyNaCl
+        city_portal.test(net)
     cut_off(net)
 
 

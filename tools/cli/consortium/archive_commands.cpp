@@ -84,7 +84,8 @@ void add_archive_list(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("list", "The archive files of a directory");
   command->footer(
       "The hash covers the whole content and is the same on every node: compare it with another\n"
-      "institution's.\n\nExample:\n  baolian archive list demo-network/nodes/bureau/data/archive");
+      "institution's. Without a profile, files of the suite sm need --suite sm.\n\nExample:\n  "
+      "baolian archive list demo-network/nodes/bureau/data/archive");
   const auto directory =
       add_required(*command, "directory", "a node's archive directory, or a copy of it");
   command->callback([directory, &context] { show(context, list(*directory), print_archives); });
@@ -109,7 +110,6 @@ Result<VerifiedArchive> verify(const VerifyArguments& arguments) {
     return fail(Errc::not_found, "there is no file " + arguments.file);
   }
   TRY(const ledger::Genesis genesis, read_genesis(arguments.genesis));
-  TRY(ledger::check_genesis(genesis));
   const auto writes = contracts::genesis_writes(genesis);
   const auto batches = node::batch_reader(ledger::chain_id_of(genesis));
   const ledger::ChainAuditConfig config{genesis, writes, batches, crypto::verifier(),
@@ -273,15 +273,15 @@ Result<void> add_operations(const ledger::StoredBlock& block, const Wanted& want
 }
 
 Result<json> show_blocks(const ShowArguments& arguments) {
-  TRY(const auto file, ledger::ArchiveFile::open(arguments.file));
-  Names names;
+  std::optional<ledger::Genesis> genesis;  // before the file, which does not name its suite
   if (!arguments.genesis.empty()) {
-    TRY(const ledger::Genesis genesis, read_genesis(arguments.genesis));
-    if (ledger::chain_id_of(genesis) != file.head().chain_id) {
-      return fail(Errc::wrong_chain, "the file is of another chain than this genesis");
-    }
-    names = names_of(genesis);
+    TRY(genesis, read_genesis(arguments.genesis));
   }
+  TRY(const auto file, ledger::ArchiveFile::open(arguments.file));
+  if (genesis && ledger::chain_id_of(*genesis) != file.head().chain_id) {
+    return fail(Errc::wrong_chain, "the file is of another chain than this genesis");
+  }
+  const Names names = genesis ? names_of(*genesis) : Names();
   Wanted wanted{.transaction = {}, .id = {}, .kind = arguments.kind};
   if (!arguments.transaction.empty()) {
     auto id = TxId::from_hex_text(arguments.transaction);
@@ -347,7 +347,8 @@ void add_show(CLI::App& group, Context& context) {
   command->add_option("--transaction", arguments->transaction, "the operations of a transaction");
   command->add_option("--id", arguments->id, "operations that name this id (hexadecimal)");
   command->add_option("--kind", arguments->kind, "only operations of this kind");
-  command->add_option("--genesis", arguments->genesis, "for the institutions' names");
+  command->add_option("--genesis", arguments->genesis,
+                      "for the institutions' names, and the suite");
 }
 
 }  // namespace

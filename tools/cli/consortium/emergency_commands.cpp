@@ -10,6 +10,7 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/json_form.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/suite_option.h"
 #include "core/file.h"
 #include "ledger/members.h"
 #include "node/consortium/maintenance/emergency.h"
@@ -34,6 +35,13 @@ Result<node::EmergencyBlock> read_block_file(const std::string& path) {
   TRY(const Bytes bytes, files::read_file(path));
   auto out = decode<node::EmergencyBlock>(bytes);
   if (!out) return fail(out.error().code, path + " is no file of 'baolian emergency block'");
+  for (const PublicKey& key : out->epoch.validators) TRY(select_suite_of(key, path));
+  return out;
+}
+
+Result<node::PlanFile> read_plan_file(const std::string& path) {
+  TRY(node::PlanFile out, read_form<node::PlanFile>(path, kPlanBytesMax));
+  for (const node::SignedReport& one : out.reports) TRY(select_suite_of(one.report.node, path));
   return out;
 }
 
@@ -68,6 +76,7 @@ Result<json> plan(const Arguments& arguments) {
   std::vector<node::SignedReport> reports;
   for (const std::string& file : arguments.reports) {
     TRY(reports.emplace_back(), read_form<node::SignedReport>(file, kPlanBytesMax));
+    TRY(select_suite_of(reports.back().report.node, file));
   }
   TRY(const node::PlanFile made, node::make_plan(std::move(reports)));
   TRY(write_form(arguments.output, made));
@@ -93,7 +102,7 @@ Result<void> check_voter_by_genesis(const Profile& profile, const node::PlanFile
 
 Result<json> approve_plan(const Context& context, const Arguments& arguments) {
   const std::string& file = arguments.file;
-  TRY(node::PlanFile found, read_form<node::PlanFile>(file, kPlanBytesMax));
+  TRY(node::PlanFile found, read_plan_file(file));
   TRY(node::check_plan(found));
   TRY(const Profile profile, context.profile());
   if (found.reports.front().report.chain_id != profile.chain_id) {
@@ -125,7 +134,7 @@ json describe(const node::EmergencyBlock& block, const std::string& file) {
 Result<json> make_block(const Arguments& arguments) {
   TRY(const node::Config config, node::load_config(arguments.config));
   TRY(const crypto::Secret passphrase, passphrase_of(config, arguments));
-  TRY(const node::PlanFile found, read_form<node::PlanFile>(arguments.file, kPlanBytesMax));
+  TRY(const node::PlanFile found, read_plan_file(arguments.file));
   // The key signs one block only, so that one must not get lost.
   const std::string probe = arguments.output + ".probe";
   TRY(files::replace_file(probe, {}));

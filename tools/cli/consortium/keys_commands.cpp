@@ -208,6 +208,7 @@ json card_json(const node::InstitutionCard& card) {
           {"nodes", nodes},
           {"members", members},
           {"created_keys", created},
+          {"suite", enum_name(crypto::suite())},
           {"fingerprint", node::spoken_fingerprint(node::card_hash(card))}};
 }
 
@@ -267,8 +268,10 @@ Result<json> show_keystore(const std::string& path, const std::string& passphras
 
 Result<json> show_keys_file(const std::string& path, const std::string& passphrase_file) {
   TRY(const std::string text, read_text_file(path, node::kCardBytesMax));
-  // The first byte of a keystore is its format version.
-  if (text.empty() || text.front() == '\1') return show_keystore(path, passphrase_file);
+  // The first byte of a keystore is the number of its suite.
+  if (text.empty() || !enum_name(static_cast<crypto::Suite>(text.front())).empty()) {
+    return show_keystore(path, passphrase_file);
+  }
   TRY(const std::string card_text, read_json_file(path, node::kCardBytesMax));
   TRY(const node::InstitutionCard card, node::read_card(card_text, path));
   return card_json(card);
@@ -284,8 +287,9 @@ void print_keys_file(const json& shown) {
     return;
   }
   print_filled(shown, "{name}  ({kinds}, region {region})\n");
-  print_filled(
-      shown, "fingerprint {fingerprint}\ninstitution {institution}\nmade        {created:time}\n");
+  print_filled(shown,
+               "fingerprint {fingerprint}\ninstitution {institution}\nsuite       {suite}\nmade    "
+               "    {created:time}\n");
   for (const json& one : shown["nodes"]) {
     fmt::print("node        {}, {}\n", text_at(one, "address"),
                one["votes"].get<bool>() ? "validator" : "observer");

@@ -2,6 +2,7 @@
 
 #include "cli/runtime/client.h"
 #include "cli/runtime/json_form.h"
+#include "cli/runtime/suite_option.h"
 #include "ledger/json.h"
 #include "node/runtime/founding/key_files.h"
 
@@ -14,7 +15,9 @@ constexpr unsigned kPublicMode = 0644;
 }  // namespace
 
 Result<MemberRequest> read_member_request(const std::string& file) {
-  return read_form<MemberRequest>(file, kRequestBytesMax);
+  TRY(MemberRequest out, read_form<MemberRequest>(file, kRequestBytesMax));
+  TRY(select_suite_of(out.member.signing_key, file));
+  return out;
 }
 
 Result<void> write_member_request(const std::string& file, const MemberRequest& request) {

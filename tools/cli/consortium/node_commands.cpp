@@ -123,6 +123,7 @@ void print_health(const nlohmann::json& status) {
 void print_status(const nlohmann::json& status) {
   print_filled(status, "{institution_name}  ({name}, {role})\n");
   print_filled(status, "chain       {chain_id}\n");
+  fmt::print("algorithms  {}\n", crypto::facts_of(crypto::suite()).all_names);
   print_filled(status, "height      {height:d} executed, {certified_height:d} certified\n");
   if (number_at(status, "base_height") > 0) {
     print_filled(status,

@@ -68,6 +68,7 @@ Result<json> check(const std::string& path) {
   }
   return json{{"name", {{"zh", product.name.zh}, {"en", product.name.en}}},
               {"content_hash", contracts::product_content_hash(product).hex()},
+              {"hash_algorithm", crypto::facts_of(crypto::suite()).hash_name},
               {"order_free", is_order_free},
               {"needs_protocol_version_3", product.needs_version_3()},
               {"needs_format_4", product.needs_format_4()},
@@ -76,8 +77,9 @@ Result<json> check(const std::string& path) {
 }
 
 void print_checked(const json& answer) {
-  fmt::print("{}\n{}\ncontent hash {}\n", text_at(answer["name"], "zh"),
-             text_at(answer["name"], "en"), text_at(answer, "content_hash"));
+  fmt::print("{}\n{}\ncontent hash {} ({}; --suite or a profile chooses)\n",
+             text_at(answer["name"], "zh"), text_at(answer["name"], "en"),
+             text_at(answer, "content_hash"), text_at(answer, "hash_algorithm"));
   for (const auto& one : answer["lists"]) {
     fmt::print("list {}: {} ({}), {} {}\n", text_at(one, "catalog"), text_at(one["name"], "zh"),
                text_at(one["name"], "en"), number_at(one, "entries"), text_at(one, "kind"));

@@ -258,7 +258,8 @@ void add_new_key(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("new-key", "Make a key of a person's own");
   command->footer(
       "One key for each institution that is to read, or one for all who treat: the same key\n"
-      "twice would show that two pseudonyms are one person.\n\nExample:\n"
+      "twice would show that two pseudonyms are one person.\n"
+      "Without a profile, a network with SM2, SM3 and SM4 needs --suite sm.\n\nExample:\n"
       "  baolian consent new-key wang.key --key-passphrase-file wang.passphrase");
   auto* key = add_action<KeyOptions>(*command, context, new_key, "key {key} in {file}\n");
   command->add_option("file", key->file, "the new file")->required();

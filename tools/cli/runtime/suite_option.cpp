@@ -11,10 +11,11 @@ void add_suite_option(CLI::App& app, const Context& context) {
          "--suite",
          [](const std::string& name) {
            const auto suite = enum_from_name<crypto::Suite>(name);
-           const auto selected = crypto::select_suite(*suite, "the option --suite");
+           const auto selected = crypto::select_suite(*suite, "--suite");
            if (!selected) throw CLI::ValidationError(selected.error().context);
          },
-         "sm: SM2, SM3 and SM4, for a new network or for ids without a profile")
+         "sm: SM2, SM3 and SM4. For a new network, and for commands that read no profile or "
+         "genesis")
       ->transform(CLI::IsMember({"default", "sm"}, CLI::ignore_case));
   // A command may hash its input before it opens the profile.
   app.parse_complete_callback([&context] {
@@ -22,6 +23,11 @@ void add_suite_option(CLI::App& app, const Context& context) {
       crypto::presume_suite(profile->suite, profile->path);
     }
   });
+}
+
+Result<void> select_suite_of(const PublicKey& key, const std::string& file) {
+  const auto suite = crypto::suite_signing_with(crypto::algorithm_of(key));
+  return suite ? crypto::select_suite(*suite, file) : ok();
 }
 
 void forget_suite_of_profile() {

@@ -70,10 +70,16 @@ void add_text(crypto::Digest& hash, std::string_view text) {
 }
 
 /// Hashes type and length before each value, so that only equal bodies give the same bytes.
-void add_value(crypto::Digest& hash, const json& value) {
+/// `name` is that of the member which has the value. A cosignature counts without the signature at
+/// its end, because signing again may give another one.
+void add_value(crypto::Digest& hash, std::string_view name, const json& value) {
   if (value.is_string()) {
+    std::string_view text = value.get_ref<const std::string&>();
+    if (name == "cosignature" || name == "cosignatures") {
+      text.remove_suffix(std::min(text.size(), 2 * Signature::kSize));
+    }
     hash.update(as_bytes("\""));
-    return add_text(hash, value.get_ref<const std::string&>());
+    return add_text(hash, text);
   }
   if (!value.is_structured()) {
     hash.update(as_bytes("="));
@@ -82,7 +88,7 @@ void add_value(crypto::Digest& hash, const json& value) {
   hash.update(as_bytes(value.is_object() ? "{" : "["));
   for (const auto& item : value.items()) {  // sorted by name
     if (value.is_object()) add_text(hash, item.key());
-    add_value(hash, item.value());
+    add_value(hash, value.is_object() ? std::string_view(item.key()) : name, item.value());
   }
   hash.update(as_bytes("."));
 }
@@ -122,7 +128,7 @@ Hash asked_content(const net::HttpRequest& request, const json& body) {
     const std::string& name = member.key();
     if (name == "request_id" || name == "after" || name == "skip_enrolled") continue;
     add_text(hash, member.key());
-    add_value(hash, member.value());
+    add_value(hash, name, member.value());
   }
   return hash.finish();
 }
