@@ -47,7 +47,8 @@ BENCHMARKS = [
         Figure("accesses, 100 per signature", "a second", RATE)]),
     Benchmark(f"baolian-bench --workload gateway --clients 128 --subjects 500 --records 100 {SHORT}", [
         Figure("accesses, one a request", "a second", RATE)]),
-    Benchmark(f"baolian-bench --workload enrolment --clients 8 {SHORT}", [Figure("persons enrolled", "a second", RATE)]),
+    # On a slow machine, one call takes longer than a short run.
+    Benchmark("baolian-bench --workload enrolment --clients 8 --warm-up 2 --duration 24", [Figure("persons enrolled", "a second", RATE)]),
     Benchmark("baolian-bench --workload gateway --rate 31 --clients 8 --subjects 100 --records 100 --warm-up 0 --duration 40 --compact", [
         Figure("compacted chain for each of 31 accesses a second", "bytes", rf"compacted +{NUMBER}")], False),
     Benchmark("bench/reported_accesses.py --years 0 --vault 0 --node $BIN/baoliand --cli $BIN/baolian --load $BIN/baolian-load", [
@@ -69,10 +70,9 @@ def measure(benchmark: Benchmark, programs: Path, suite: str) -> list[float]:
     runner = {".py": [sys.executable, "-B"], ".sh": ["bash"]}.get(Path(words[0]).suffix)
     command = [*runner, *words] if runner else [str(programs / words[0]), *words[1:], "--suite", suite]
     done = subprocess.run(command, cwd=ROOT, env=os.environ | {"BAOLIAN_SUITE": suite}, capture_output=True, text=True, check=False)
-    if "NOT carried" in done.stdout and suite != "default":
-        return [math.nan] * len(benchmark.figures)
     if "NOT carried" in done.stdout:
-        sys.exit(f"this machine did not carry the load of {benchmark.command}:\n{done.stdout}")
+        print(f"this machine did not carry the load of {benchmark.command}:\n{done.stdout}", file=sys.stderr)
+        return [math.nan] * len(benchmark.figures)
     values = []
     for figure in benchmark.figures:
         found = re.search(figure.pattern, done.stdout)
@@ -82,12 +82,16 @@ def measure(benchmark: Benchmark, programs: Path, suite: str) -> list[float]:
     return values
 
 
+def shown(value: float, figure: Figure) -> str:
+    return "not carried" if math.isnan(value) else f"{value:,.0f} {figure.unit}"
+
+
 def rows_of(benchmark: Benchmark, runs: list[list[float]]) -> list[str]:
     rows: list[str] = []
     for figure, values in zip(benchmark.figures, zip(*runs)):
         spread = f"{min(values):,.0f}–{max(values):,.0f}" if len(values) > 1 else "one run"
         command = "the same" if rows else f"`{benchmark.command}`"
-        rows.append(f"| {figure.load} | {statistics.median(values):,.0f} {figure.unit} | {spread} | {command} |")
+        rows.append(f"| {figure.load} | {shown(statistics.median(values), figure)} | {spread} | {command} |")
     return rows
 
 
@@ -95,8 +99,8 @@ def compared_rows(benchmark: Benchmark, default: list[list[float]], other: list[
     rows = []
     for figure, usual, national in zip(benchmark.figures, zip(*default), zip(*other)):
         first, second = statistics.median(usual), statistics.median(national)
-        compared = "not carried | " if math.isnan(second) else f"{second:,.0f} | {second / first:.2f}"
-        rows.append(f"| {figure.load} | {first:,.0f} {figure.unit} | {compared} | {len(usual)} |")
+        ratio = "" if math.isnan(second / first) else f"{second / first:.2f}"
+        rows.append(f"| {figure.load} | {shown(first, figure)} | {shown(second, figure)} | {ratio} | {len(usual)} |")
     return rows
 
 
