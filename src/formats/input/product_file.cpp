@@ -57,8 +57,9 @@ Result<std::vector<contracts::UsedList>> used_lists(const ProductFile& file) {
   for (const CatalogId& id : file.product.lists()) {
     const auto found = std::ranges::find(file.lists, id, &ListFile::id);
     if (found == file.lists.end()) {
-      return fail(Errc::bad_argument, "the product names the list " + id.hex() +
-                                          " by its id; without a node its file is needed");
+      return fail(Errc::bad_argument,
+                  "the product names the list " + id.hex() +
+                      " by its id; without a node its file is needed, and the network's --suite");
     }
     out.push_back({id, 1, contracts::list_content_hash(found->list),
                    std::make_shared<const contracts::CodeList>(found->list)});

@@ -47,6 +47,14 @@ def evidence_verifies(net, plain):
         shutil.copy(net.genesis, GOLDEN / "network")
 
 
+def backup_is_whole(net):
+    net.publish(network.bundles.product("counter-city"), "insurer-a")
+    folder = net.root / "backups"
+    tool(net, "backup", "--config", net.directory / "nodes" / "insurer-a" / "node.toml", "--to", folder)
+    backup = next(folder.glob("*Z"))
+    check(list(backup.glob("data/contents/*")) and tool(net, "restore", backup, "--check")["whole"], "its genesis names the hash of its contents")
+
+
 def mixed_files_are_refused(net, plain):
     work = net.root / "founding"
     work.mkdir()
@@ -129,6 +137,7 @@ def test(make, _options):
     net.start()
     plain.start()
     evidence_verifies(net, plain)
+    backup_is_whole(net)
     examples_work(net)
     chains_refuse_the_other_keys(net, plain)
     mixed_files_are_refused(net, plain)

@@ -231,7 +231,8 @@ Result<contracts::TermFacts> tried_terms(input::ProductFile file, std::uint32_t 
   for (const std::string& path : options.lists) {
     TRY(input::ListFile list, input::load_list_file(path));
     if (std::ranges::count(file.product.lists(), list.id) == 0) {
-      return fail(Errc::bad_argument, "--list: the product does not name the list of " + path);
+      return fail(Errc::bad_argument, "--list: the product does not name the list of " + path +
+                                          ". A list's id depends on --suite");
     }
     file.lists.insert(file.lists.begin(), std::move(list));
   }
@@ -464,6 +465,7 @@ Result<json> explain(const ExplainOptions& options) {
     skipped.push_back({{"encounter", stay.encounter_number}, {"message", stay.error.context}});
   }
   return json{{"product", contracts::product_content_hash(product).hex()},
+              {"hash_algorithm", crypto::facts_of(crypto::suite()).hash_name},
               {"currency", product.currency},
               {"engine", engine},
               {"decisions", decisions},

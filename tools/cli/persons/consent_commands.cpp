@@ -251,7 +251,7 @@ void add_form(CLI::App& group, Context& context) {
 
 Result<json> new_key(const KeyOptions& key) {
   TRY(const PublicKey made, new_person_key(key.file, key.passphrase_file));
-  return json{{"key", made.hex()}, {"file", key.file}};
+  return json{{"key", made.hex()}, {"file", key.file}, {"suite", enum_name(crypto::suite())}};
 }
 
 void add_new_key(CLI::App& group, Context& context) {
@@ -261,7 +261,8 @@ void add_new_key(CLI::App& group, Context& context) {
       "twice would show that two pseudonyms are one person.\n"
       "Without a profile, a network with SM2, SM3 and SM4 needs --suite sm.\n\nExample:\n"
       "  baolian consent new-key wang.key --key-passphrase-file wang.passphrase");
-  auto* key = add_action<KeyOptions>(*command, context, new_key, "key {key} in {file}\n");
+  auto* key = add_action<KeyOptions>(*command, context, new_key,
+                                     "key {key} in {file}, for the suite {suite}\n");
   command->add_option("file", key->file, "the new file")->required();
   command->add_option("--key-passphrase-file", key->passphrase_file, "seals it")->required();
 }

@@ -561,6 +561,9 @@ Result<BackupInfo> check_backup(const std::string& backup,
                                 const std::optional<crypto::Secret>& passphrase,
                                 AuditReport& report) {
   TRY(BackupInfo info, read_backup_info(backup));
+  // The genesis selects the hash of the data. Damage to it is reported with the other files.
+  const auto genesis = load_genesis(backup + "/config/genesis.json");
+  if (!genesis && genesis.error().code == Errc::wrong_chain) return genesis.error();
   const auto listed = read_backup_sums(backup, info);
   if (listed) {
     check_files(backup, *listed, report);
