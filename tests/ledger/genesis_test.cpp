@@ -105,7 +105,7 @@ const std::vector<Mistake>& mistakes() {
       {"node key of another algorithm", [](Genesis& g) { observer(g).consensus_key.bytes[0] = 1; },
        "another algorithm"},
       {"encryption key algorithm", [](Genesis& g) { person(g).encryption_key.bytes[0] = 1; },
-       "X25519"},
+       "encryption key"},
       {"validity", [](Genesis& g) { person(g).valid_to = person(g).valid_from; }, "valid"},
       {"two administrations",
        [](Genesis& g) {

@@ -28,16 +28,16 @@ bool takes_box_of(Bytes Message::*field, const auto& content) {
 TEST_CASE("each sealed field of at most 4 KiB takes its largest content") {
   const std::string number(128, '1');
   CHECK(takes_box_of(&KeyPartReply::sealed, KeyPart{}));
-  CHECK_FALSE(takes_box_of(&KeyPartReply::sealed, number));
   CHECK(takes_box_of(&PassedKey::box, Hash{}));
   CHECK(takes_box_of(&vault::Delivery::sealed_wrap, vault::WrapContent{}));
-  CHECK(takes_box_of(&PreExistingRequest::sealed, number));
   CHECK(takes_box_of(&PreExistingReply::sealed, HistoryAnswer{}));
 
   NamedPatient patient;
   patient.person = number;
   patient.name.resize(fhir::kPatientNameBytesMax, 'n');
   CHECK(takes_box_of(&NameOfBill::sealed, patient));
+  CHECK(takes_box_of(&PreExistingRequest::sealed, patient));  // it has only the number
+  CHECK_FALSE(takes_box_of(&KeyPartReply::sealed, patient));
 
   AccountDetails details;
   details.reference.text.resize(BankReference::kBytesMax, 'r');
