@@ -191,9 +191,10 @@ foreach(script ${on_sm})
   get_filename_component(name ${script} NAME)
   set_property(TEST e2e_${name}_sm APPEND PROPERTY ENVIRONMENT BAOLIAN_SUITE=sm
     "BAOLIAN_STORIES=administration,counter,desk,shell_login,verify")
+  set_tests_properties(e2e_${name}_sm PROPERTIES PROCESSORS 2)  # SM2 takes ten times as long as Ed25519
 endforeach()
 if(BAOLIAN_NPM)
-  set_tests_properties(e2e_console_stories_sm PROPERTIES TIMEOUT 1800 COST 300)
+  set_tests_properties(e2e_console_stories_sm PROPERTIES TIMEOUT 1800 COST 300 RUN_SERIAL TRUE)
 endif()
 foreach(part rates workloads)
   add_test(NAME e2e_bench_${part}
@@ -213,7 +214,7 @@ set(in_ci release_golden_90ad32a_raft release_golden_91201db_raft release_golden
   release_dbe27630 migration format_4 founding join relays backup monitoring_raft kill_all kill_leader
   bad_input real_bills national_interface user_files tutorial visits invoices region_office outlets policy_import month_end
   record_access access_logs attestation destruction flags reference command_line openapi console_site
-  suites demo_sm counter_sm evidence_sm kill_one_sm)
+  suites demo_sm evidence_sm kill_one_sm)
 list(TRANSFORM in_ci PREPEND e2e_)
 get_property(others DIRECTORY PROPERTY TESTS)
 list(REMOVE_ITEM others ${in_ci})

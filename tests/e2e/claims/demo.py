@@ -109,7 +109,7 @@ def test(make, options):
         port = ports.free_range()
         done = subprocess.run([*scenario, "--bin", str(binaries), *once, "--summary", str(summary_file),
                                "--consensus", options.consensus, *network.SUITE_OPTION, "--base-port", str(port), "--console-port", str(port + 12)],
-                              capture_output=True, text=True, timeout=300)
+                              capture_output=True, text=True, timeout=500)
         network.check(done.returncode == 0, f"the demonstration failed: {done.stdout[-2000:]}{done.stderr[-2000:]}")
         if not once:
             try:

@@ -132,7 +132,7 @@ def copy_from_another_hospital(scene: Scene) -> None:
     check(first.accesses() == 1 and copy.accesses() == 1, "the program opens each bill once")
     look = copy.options()
     other, = look["similar_bills"]
-    check(codes(look) == ["probable_duplicate"] and other["signs"] == ["overlap", "invoice_number", "items_and_time"], look)
+    check(codes(look) == ["probable_duplicate"] and other["signs"] == ["overlap", "invoice_number", "items_and_time", "total_and_day"], look)
     check((other["claim"], other["common_days"], other["bill"]["encounter"]) == (first.claims[0], 30, first.number), other)
     check(first.accesses() == 2, "the adjuster's access to the other bill is recorded")
     again, = copy.options(access=look["access_height"])["similar_bills"]
