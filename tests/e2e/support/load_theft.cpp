@@ -155,11 +155,11 @@ json shared_ids(const StolenChain& first, const StolenChain& second) {
 Result<json> force_export(const std::string& profile_file, const std::string& file) {
   cli::Context context;
   context.profile_path = profile_file;
-  const json profile = json::parse(std::ifstream(profile_file));
+  TRY(const cli::Profile profile, context.profile());
   const json in = json::parse(std::ifstream(file));
   contracts::RecordsExport content;
-  TRY(content.employee.institution, InstitutionId::from_hex_text(profile.value("institution", "")));
-  TRY(content.employee.member, MemberId::from_hex_text(profile.value("member", "")));
+  content.employee.institution = profile.institution;
+  content.employee.member = profile.member;
   content.employee.signed_by = contracts::SignedBy::member;
   TRY(content.home, ChainId::from_hex_text(in.value("home", "")));
   const Salt salt = crypto::new_salt();
