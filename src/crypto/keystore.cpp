@@ -30,7 +30,7 @@ constexpr std::size_t kKeyBytes = crypto_aead_xchacha20poly1305_ietf_KEYBYTES;
 constexpr std::size_t kTagBytes = crypto_aead_xchacha20poly1305_ietf_ABYTES;
 
 /// The start of the file, in plain text. It is associated data of the encrypted entries and
-/// therefore authenticated. In the default suite, the nonce of XChaCha20-Poly1305 is so too.
+/// therefore authenticated. The default suite adds its nonce to the associated data.
 struct KeystoreHeader {
   std::uint8_t version = 0;
   Keystore::Cost cost = Keystore::Cost::moderate;

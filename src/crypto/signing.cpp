@@ -77,8 +77,8 @@ class Sm2Signer final : public Signer {
   Sm2Key key_;
 };
 
-/// The hash of key and message, twice, because a signature has 64 bytes. A changing signature has
-/// another first half, and its hash with that one as the second.
+/// The hash of key and message, twice, because a signature has 64 bytes. A changing signature is
+/// `first_half`, then the hash of key, `first_half` and message.
 Signature toy_signature(const PublicKey& key, BytesView message, BytesView first_half = {}) {
   const Hash half = digest({key.view(), first_half, message});
   Signature out;

@@ -159,7 +159,7 @@ TEST_CASE_METHOD(SmSuite, "a box adds 185 bytes and opens with its key only") {
   check_each_byte(box, [&](BytesView bytes) { return open_sealed(owner, bytes).has_value(); });
 }
 
-TEST_CASE_METHOD(SmSuite, "nobody seals to a key that is off the curve or of another use") {
+TEST_CASE_METHOD(SmSuite, "seal refuses a key that is off the curve or of another algorithm") {
   const EncryptionKey good = make_encryption_key_pair(seed).public_key;
   CHECK(can_seal_to(good));
   for (const std::string& bad : {"02" + good.hex().substr(2), "03" + good.hex().substr(2),

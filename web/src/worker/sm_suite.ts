@@ -1,4 +1,4 @@
-// The suite sm. Only sm_worker.ts includes it, so other networks never load its library.
+// The suite sm. Only sm_worker.ts includes it, so the default's worker does not load its library.
 
 import sodium from 'libsodium-wrappers-sumo';
 import { sm2, sm3, sm4 } from 'sm-crypto-v2';
