@@ -48,6 +48,7 @@ inline constexpr std::string_view kPedersenH = "baolian pedersen second generato
 class Digest {
  public:
   Digest() : Digest(suite()) {}
+  explicit Digest(Suite of);
   ~Digest();
   Digest(const Digest&) = delete;
   Digest& operator=(const Digest&) = delete;
@@ -55,9 +56,6 @@ class Digest {
   Digest& update(BytesView bytes);
   /// Returns the hash. The object is then ready for a new computation.
   Hash finish();
-
- protected:
-  explicit Digest(Suite of);
 
  private:
   struct State;

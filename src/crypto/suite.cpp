@@ -62,6 +62,11 @@ Result<void> select_suite(Suite wanted, std::string_view source) {
           "'. All files of a network have one suite; make the wrong one again with --suite");
 }
 
+Result<void> select_suite_of(const PublicKey& key, std::string_view source) {
+  const auto found = suite_signing_with(algorithm_of(key));
+  return found ? select_suite(*found, source) : ok();
+}
+
 void presume_suite(Suite presumed, std::string_view source) {
   SuiteChoice& choice = suite_choice();
   const std::scoped_lock lock(choice.mutex);

@@ -18,6 +18,8 @@ enum class Suite : std::uint8_t {
 };
 constexpr auto enum_names(Suite) { return std::array<std::string_view, 3>{"", "default", "sm"}; }
 
+inline constexpr std::array kSuites{Suite::standard, Suite::sm};
+
 /// First byte of every key. An SM2 key whose y is odd has the next number.
 enum class Algorithm : std::uint8_t {
   ed25519 = 1,
@@ -40,6 +42,8 @@ const SuiteFacts& facts_of(Suite which);
 /// `source` names the file or option. Thread-safe. Returns: Errc::wrong_chain with both sources if
 /// the other suite is selected.
 Result<void> select_suite(Suite wanted, std::string_view source);
+/// Selects the suite of a signing key, if it has one. Returns: the error of select_suite().
+Result<void> select_suite_of(const PublicKey& key, std::string_view source);
 /// Sets what suite() selects if nothing was selected before. At the start that is the default.
 void presume_suite(Suite presumed, std::string_view source);
 /// Every hash calls it, so a selection that comes too late fails.

@@ -55,8 +55,8 @@ std::uint32_t count_in(BytesView bytes) {
 }
 
 /// The hash that ends a file. `index` includes the count of frames.
-Hash hash_over(BytesView head, BytesView index) {
-  return crypto::hash_in_domain(kArchiveDomain, {head, index});
+Hash hash_over(BytesView head, BytesView index, crypto::Suite suite) {
+  return crypto::Digest(suite).update(as_bytes(kArchiveDomain)).update(head).update(index).finish();
 }
 
 /// Decodes the index. Heights and offsets of the frames must ascend.
@@ -115,12 +115,14 @@ Result<ArchiveFile> ArchiveFile::open(const std::string& path) {
       read_at(out.descriptor_, place, static_cast<std::size_t>(index_bytes + kTailBytes)));
   const auto lines_bytes = static_cast<std::size_t>(index_bytes);
   out.hash_ = Hash::from(BytesView(rest).last(Hash::kSize));
-  if (hash_over(head, BytesView(rest).first(lines_bytes + kCountBytes)) != out.hash_) {
-    return corrupt(place,
-                   "head, index and the hash behind them do not belong together, unless the file "
-                   "is of another suite than '" +
-                       std::string(enum_name(crypto::suite())) + "'");
+  // The file does not name its suite, but its hash holds in only one.
+  const auto* const suite = std::ranges::find(crypto::kSuites, out.hash_, [&](crypto::Suite one) {
+    return hash_over(head, BytesView(rest).first(lines_bytes + kCountBytes), one);
+  });
+  if (suite == crypto::kSuites.end()) {
+    return corrupt(place, "head, index and the hash behind them do not belong together");
   }
+  TRY(crypto::select_suite(*suite, name_of(path)));
   TRY(out.index_, read_index(BytesView(rest).first(lines_bytes), place, out.head_));
   return out;
 }
@@ -236,7 +238,7 @@ Result<Hash> ArchiveWriter::finish() {
   index.reserve(index_.size() * ArchivedFrame::kBytes + kCountBytes);
   for (const ArchivedFrame& line : index_) append(index, encode(line));
   Encoder(index).length(index_.size());
-  const Hash hash = hash_over(encode(head_), index);
+  const Hash hash = hash_over(encode(head_), index, crypto::suite());
   TRY(write(index));
   TRY(write(hash.view()));
   TRY(write_buffer());

@@ -60,7 +60,7 @@ def load_until_pruned(net, spans):
 
 def check_offline(net, file, reading):
     def archive(*arguments, fine=(0,)):
-        done = net.run(net.programs.cli, "--json", *network.SUITE_OPTION, "archive", *arguments, fine=fine)
+        done = net.run(net.programs.cli, "--json", "archive", *arguments, fine=fine)
         return json.loads(done.stdout)
 
     listed = archive("list", file.parent)["files"]

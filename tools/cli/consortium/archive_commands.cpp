@@ -57,7 +57,9 @@ Result<json> list(const std::string& directory) {
   for (const std::string& name : names) {
     const auto file = ledger::ArchiveFile::open(directory + "/" + name);
     files.push_back(file ? describe(*file, name)
-                         : json({{"file", name}, {"error", file.error().context}}));
+                         : json({{"file", name},
+                                 {"error", file.error().context},
+                                 {"is_damaged", file.error().code == Errc::store_corrupt}}));
   }
   return json{{"files", files}};
 }
@@ -70,7 +72,8 @@ void print_archives(const json& answer) {
                       {"hash, the same on every node"}});
   for (const auto& file : answer["files"]) {
     if (file.contains("error")) {
-      table.add_row({text_at(file, "file"), "", "", "", "DAMAGED: " + text_at(file, "error")});
+      const std::string verdict = file.value("is_damaged", false) ? "DAMAGED: " : "not read: ";
+      table.add_row({text_at(file, "file"), "", "", "", verdict + text_at(file, "error")});
       continue;
     }
     table.add_row({text_at(file, "file"), iso_time(number_at(file, "from_ms")),
@@ -84,8 +87,7 @@ void add_archive_list(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("list", "The archive files of a directory");
   command->footer(
       "The hash covers the whole content and is the same on every node: compare it with another\n"
-      "institution's. Without a profile, files of the suite sm need --suite sm.\n\nExample:\n  "
-      "baolian archive list demo-network/nodes/bureau/data/archive");
+      "institution's.\n\nExample:\n  baolian archive list demo-network/nodes/bureau/data/archive");
   const auto directory =
       add_required(*command, "directory", "a node's archive directory, or a copy of it");
   command->callback([directory, &context] { show(context, list(*directory), print_archives); });
@@ -273,15 +275,15 @@ Result<void> add_operations(const ledger::StoredBlock& block, const Wanted& want
 }
 
 Result<json> show_blocks(const ShowArguments& arguments) {
-  std::optional<ledger::Genesis> genesis;  // before the file, which does not name its suite
-  if (!arguments.genesis.empty()) {
-    TRY(genesis, read_genesis(arguments.genesis));
-  }
   TRY(const auto file, ledger::ArchiveFile::open(arguments.file));
-  if (genesis && ledger::chain_id_of(*genesis) != file.head().chain_id) {
-    return fail(Errc::wrong_chain, "the file is of another chain than this genesis");
+  Names names;
+  if (!arguments.genesis.empty()) {
+    TRY(const ledger::Genesis genesis, read_genesis(arguments.genesis));
+    if (ledger::chain_id_of(genesis) != file.head().chain_id) {
+      return fail(Errc::wrong_chain, "the file is of another chain than this genesis");
+    }
+    names = names_of(genesis);
   }
-  const Names names = genesis ? names_of(*genesis) : Names();
   Wanted wanted{.transaction = {}, .id = {}, .kind = arguments.kind};
   if (!arguments.transaction.empty()) {
     auto id = TxId::from_hex_text(arguments.transaction);
@@ -347,8 +349,7 @@ void add_show(CLI::App& group, Context& context) {
   command->add_option("--transaction", arguments->transaction, "the operations of a transaction");
   command->add_option("--id", arguments->id, "operations that name this id (hexadecimal)");
   command->add_option("--kind", arguments->kind, "only operations of this kind");
-  command->add_option("--genesis", arguments->genesis,
-                      "for the institutions' names, and the suite");
+  command->add_option("--genesis", arguments->genesis, "for the institutions' names");
 }
 
 }  // namespace

@@ -10,8 +10,8 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/json_form.h"
 #include "cli/runtime/output.h"
-#include "cli/runtime/suite_option.h"
 #include "core/file.h"
+#include "crypto/suite.h"
 #include "ledger/members.h"
 #include "node/consortium/maintenance/emergency.h"
 
@@ -35,13 +35,14 @@ Result<node::EmergencyBlock> read_block_file(const std::string& path) {
   TRY(const Bytes bytes, files::read_file(path));
   auto out = decode<node::EmergencyBlock>(bytes);
   if (!out) return fail(out.error().code, path + " is no file of 'baolian emergency block'");
-  for (const PublicKey& key : out->epoch.validators) TRY(select_suite_of(key, path));
+  for (const PublicKey& key : out->epoch.validators) TRY(crypto::select_suite_of(key, path));
   return out;
 }
 
 Result<node::PlanFile> read_plan_file(const std::string& path) {
   TRY(node::PlanFile out, read_form<node::PlanFile>(path, kPlanBytesMax));
-  for (const node::SignedReport& one : out.reports) TRY(select_suite_of(one.report.node, path));
+  for (const node::SignedReport& one : out.reports)
+    TRY(crypto::select_suite_of(one.report.node, path));
   return out;
 }
 
@@ -76,7 +77,7 @@ Result<json> plan(const Arguments& arguments) {
   std::vector<node::SignedReport> reports;
   for (const std::string& file : arguments.reports) {
     TRY(reports.emplace_back(), read_form<node::SignedReport>(file, kPlanBytesMax));
-    TRY(select_suite_of(reports.back().report.node, file));
+    TRY(crypto::select_suite_of(reports.back().report.node, file));
   }
   TRY(const node::PlanFile made, node::make_plan(std::move(reports)));
   TRY(write_form(arguments.output, made));

@@ -2,7 +2,7 @@
 
 #include "cli/runtime/client.h"
 #include "cli/runtime/json_form.h"
-#include "cli/runtime/suite_option.h"
+#include "crypto/suite.h"
 #include "ledger/json.h"
 #include "node/runtime/founding/key_files.h"
 
@@ -16,7 +16,7 @@ constexpr unsigned kPublicMode = 0644;
 
 Result<MemberRequest> read_member_request(const std::string& file) {
   TRY(MemberRequest out, read_form<MemberRequest>(file, kRequestBytesMax));
-  TRY(select_suite_of(out.member.signing_key, file));
+  TRY(crypto::select_suite_of(out.member.signing_key, file));
   return out;
 }
 

@@ -4,8 +4,8 @@
 
 #include "cli/runtime/json_form.h"
 #include "cli/runtime/signed_operation.h"
-#include "cli/runtime/suite_option.h"
 #include "crypto/random.h"
+#include "crypto/suite.h"
 #include "ledger/genesis_json.h"
 #include "node/regions/hospital/regions_api.h"
 #include "node/runtime/base/config.h"
@@ -88,7 +88,7 @@ struct AddOutletOptions {
 Result<json> add_outlet(Context& context, const AddOutletOptions& options) {
   constexpr std::size_t kCardBytesMax = 64 << 10;
   TRY(const auto card, read_form<OutletCard>(options.card, kCardBytesMax));
-  TRY(select_suite_of(card.key, options.card));
+  TRY(crypto::select_suite_of(card.key, options.card));
   TRY(check_outlet_card(card));
   TRY(const Profile profile, context.profile());
   TRY(const json regions, context.call<v1::ListRegions>({}));

@@ -25,11 +25,6 @@ void add_suite_option(CLI::App& app, const Context& context) {
   });
 }
 
-Result<void> select_suite_of(const PublicKey& key, const std::string& file) {
-  const auto suite = crypto::suite_signing_with(crypto::algorithm_of(key));
-  return suite ? crypto::select_suite(*suite, file) : ok();
-}
-
 void forget_suite_of_profile() {
   crypto::presume_suite(crypto::Suite::standard, "a command without --suite");
 }

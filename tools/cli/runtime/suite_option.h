@@ -12,9 +12,6 @@ namespace baolian::cli {
 /// Adds `--suite` for all commands. Without it, ids are those of the profile's network.
 void add_suite_option(CLI::App& app, const Context& context);
 
-/// Selects the suite of a signing key in `file`. Returns: the error of crypto::select_suite().
-Result<void> select_suite_of(const PublicKey& key, const std::string& file);
-
 /// For the commands that begin a network: a profile in the environment must not choose for them.
 void forget_suite_of_profile();
 

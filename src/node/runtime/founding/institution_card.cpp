@@ -208,10 +208,7 @@ Result<InstitutionCard> make_card(InstitutionCard card,
 Result<InstitutionCard> read_card(std::string_view json, std::string_view source) {
   TRY(const ledger::Json parsed, ledger::parse_json_text(json, {.bytes_max = kCardBytesMax}));
   TRY(InstitutionCard card, ledger::from_json_form<InstitutionCard>(parsed));
-  for (const CardSignature& one : card.signatures) {
-    const auto suite = crypto::suite_signing_with(crypto::algorithm_of(one.key));
-    if (suite) TRY(crypto::select_suite(*suite, source));
-  }
+  for (const CardSignature& one : card.signatures) TRY(crypto::select_suite_of(one.key, source));
   TRY(check_card(card));
   return card;
 }
