@@ -300,12 +300,16 @@ TEST_CASE("fhir input: 20,000 bundles with random bytes changed never end the pr
 
 TEST_CASE("fhir input: a file that is absent, a folder or too large is refused",
           "[gateway][fhir][input]") {
-  CHECK(read_bundle_file("no/such/file.json").error().code == Errc::not_found);
+  CHECK(read_bundle_file("no/such/file.json").error().code == Errc::io_failed);
   CHECK_FALSE(read_bundle_file(BAOLIAN_BINARY_DIR).has_value());
   const std::string path = BAOLIAN_BINARY_DIR "/gateway_test_bundle.json";
   std::ofstream(path, std::ios::binary) << small_bundle();
   CHECK(*read_bundle_file(path) == small_bundle());
   CHECK(read_bundle_file(path, small_bundle().size()).has_value());
   CHECK(read_bundle_file(path, small_bundle().size() - 1).error().code == Errc::fhir_too_large);
+  CHECK(read_bundle_file(path, 9).error().context == path + " has " +
+                                                         std::to_string(small_bundle().size()) +
+                                                         " bytes, and the limit is 9; split it");
+  CHECK(read_bundle_file("/dev/zero", 9).error().code == Errc::fhir_too_large);
   std::remove(path.c_str());
 }

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <fstream>
 #include <set>
 #include <utility>
 
 #include "core/normalized_text.h"
+#include "core/text_file.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir_death.h"
 #include "formats/fhir/fhir_details.h"
@@ -583,22 +583,9 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
 }
 
 Result<std::string> read_bundle_file(const std::string& path, std::size_t bytes_max) {
-  std::ifstream file(path, std::ios::binary);
-  if (!file) return fail(Errc::not_found, "the bundle file cannot be opened");
-  // Reads until the limit instead of asking for the file's size: a pipe has no size, and a file may
-  // grow.
-  std::string text;
-  std::array<char, 1 << 16> chunk;
-  while (text.size() <= bytes_max && file.good()) {
-    file.read(chunk.data(), chunk.size());
-    text.append(chunk.data(), static_cast<std::size_t>(file.gcount()));
-  }
-  if (file.bad()) return fail(Errc::io_failed, "the bundle file cannot be read");
-  if (text.size() > bytes_max) {
-    return fail(Errc::fhir_too_large,
-                "the bundle file has more than " + std::to_string(bytes_max) + " bytes; split it");
-  }
-  return text;
+  auto text = read_text_file(path, bytes_max);
+  if (text || text.error().code != Errc::limit_exceeded) return text;
+  return fail(Errc::fhir_too_large, text.error().context + "; split it");
 }
 
 }  // namespace baolian::fhir

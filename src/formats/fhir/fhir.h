@@ -123,7 +123,7 @@ struct DischargeFile {
 Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& options);
 
 /// Reads a file of at most bytes_max bytes.
-/// Returns: Errc::not_found, io_failed, fhir_too_large.
+/// Returns: Errc::io_failed, fhir_too_large; each names the path.
 Result<std::string> read_bundle_file(const std::string& path,
                                      std::size_t bytes_max = kBundleBytesMax);
 

@@ -4,23 +4,14 @@
 #include <filesystem>
 #include <memory>
 
-#include "formats/fhir/fhir.h"
+#include "core/text_file.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/input/product_json.h"
 
 namespace baolian::input {
-namespace {
-
-Result<std::string> read_named_file(const std::string& path, std::size_t bytes_max) {
-  auto text = fhir::read_bundle_file(path, bytes_max);
-  if (!text) return fail(text.error().code, path + " cannot be read, or is too large");
-  return text;
-}
-
-}  // namespace
 
 Result<ListFile> load_list_file(const std::string& path) {
-  TRY(const std::string text, read_named_file(path, kListBytesMax));
+  TRY(const std::string text, read_text_file(path, kListBytesMax));
   return fhir::with_place(path, read_list_json(text));
 }
 
@@ -48,7 +39,7 @@ Result<ProductFile> read_product_file(std::string_view text, const std::string& 
 }
 
 Result<ProductFile> load_product_file(const std::string& path) {
-  TRY(const std::string text, read_named_file(path, kProductBytesMax));
+  TRY(const std::string text, read_text_file(path, kProductBytesMax));
   return read_product_file(text, path);
 }
 

@@ -41,7 +41,7 @@ struct WorkbookSheet {
   std::unique_ptr<RowSource> rows;
   bool is_hidden = false;
 };
-/// At least one is visible. Returns: Errc::bad_utf8, Errc::limit_exceeded.
+/// At least one is visible. Returns: Errc::bad_argument, Errc::limit_exceeded.
 Result<std::vector<WorkbookSheet>> workbook_sheets(std::string bytes, std::string name,
                                                    const TableRules& rules);
 

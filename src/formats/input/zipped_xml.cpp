@@ -36,7 +36,7 @@ ZipArchive::~ZipArchive() {
 }
 
 Error ZipArchive::damaged() const {
-  return fail(Errc::bad_utf8,
+  return fail(Errc::bad_argument,
               name_ + " is damaged or no .xlsx workbook; open it and save it as CSV or .xlsx");
 }
 

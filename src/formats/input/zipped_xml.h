@@ -16,7 +16,7 @@ struct XML_ParserStruct;
 
 namespace baolian::input {
 
-/// Errors are Errc::bad_utf8 for a damaged file, and Errc::limit_exceeded.
+/// Errors are Errc::bad_argument for a damaged file, and Errc::limit_exceeded.
 class ZipArchive {
  public:
   ZipArchive(std::string bytes, std::string name);

@@ -101,13 +101,15 @@ class Judge {
   }
 
   Result<void> read(std::string_view file) {
-    auto evidence = parse_evidence(file);
+    const bool is_named = file.contains(kEvidenceFormat);
+    auto evidence =
+        is_named ? parse_evidence(file) : fail(Errc::bad_json, "this is no evidence file");
     if (!evidence) {
       if (evidence.error().code == Errc::unknown_version) {
         out_.verdict = Verdict::newer_version;
       } else if (is_cut(file)) {
         out_.verdict = Verdict::incomplete;
-      } else if (!file.contains(kEvidenceFormat)) {
+      } else if (!is_named) {
         out_.verdict = Verdict::no_evidence;
       }
       return evidence.error();

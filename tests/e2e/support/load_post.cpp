@@ -105,13 +105,13 @@ void answer_questions(std::uint32_t timeout_ms) {
 Result<nlohmann::json> send_file(const std::string& profile_path, const std::string& method,
                                  const std::string& target, const std::string& path) {
   TRY(Caller caller, Caller::open(profile_path));
-  TRY(std::string body, cli::read_text_file(path, kFileBytesMax));
+  TRY(std::string body, read_text_file(path, kFileBytesMax));
   return caller.call(method, target, std::move(body));
 }
 
 Result<nlohmann::json> send_calls(const std::string& profile_path, const std::string& path) {
   TRY(Caller caller, Caller::open(profile_path));
-  TRY(const std::string text, cli::read_text_file(path, kFileBytesMax));
+  TRY(const std::string text, read_text_file(path, kFileBytesMax));
   nlohmann::json out = nlohmann::json::array();
   for (const nlohmann::json& one : nlohmann::json::parse(text)) {
     TRY(nlohmann::json answer, caller.call(one.at("method"), one.at("target"), one.at("body")));

@@ -182,7 +182,7 @@ Result<std::vector<Target>> prepare_targets(const std::string& network) {
   const std::string noted = network + "/load-targets.json";
   std::vector<Target> out;
   if (std::filesystem::exists(noted)) {
-    TRY(const std::string text, cli::read_text_file(noted, 1 << 20));
+    TRY(const std::string text, read_text_file(noted, 1 << 20));
     for (const auto& item : json::parse(text, nullptr, false)) {
       out.push_back({item.value("node", ""), item.value("profile", ""), item.value("record", "")});
     }

@@ -17,6 +17,7 @@
 #include "contracts/facts.h"
 #include "crypto/hash.h"
 #include "crypto/signing.h"
+#include "formats/fhir/text_encoding.h"
 #include "formats/input/table.h"
 #include "ledger/evidence/evidence.h"
 #include "ledger/evidence/evidence_report.h"
@@ -122,8 +123,7 @@ json rows_json(const ledger::EvidenceReport& report) {
 
 /// The file as a node would write its values. An editor or a mail program may have saved it with
 /// other line ends, spaces or a byte-order mark.
-Result<std::string> written_again(std::string_view file) {
-  TRY(const std::string text, node::json_file_text(file));
+Result<std::string> written_again(std::string_view text) {
   TRY(const ledger::Evidence evidence, ledger::parse_evidence(text));
   return ledger::evidence_text(evidence);
 }
@@ -133,21 +133,31 @@ struct Checked {
   bool is_resaved = false;  ///< another program has saved the file; its values are the same
 };
 
-Checked check(const std::string& file, const ledger::Genesis& genesis) {
+/// As json_file_text(). Each of our files names its format, so no other file needs to be parsed.
+Result<std::string> text_of_own_file(std::string_view file) {
+  TRY(const std::string text, fhir::to_utf8(file));
+  if (!text.contains("baolian-")) return fail(Errc::bad_json, "this is no evidence file");
+  return node::json_file_text(text);
+}
+
+/// `in_utf8`: text_of_own_file() of it.
+Checked check(const std::string& file, const Result<std::string>& in_utf8,
+              const ledger::Genesis& genesis) {
   const auto verify = [&](std::string_view text) {
     return ledger::verify_evidence(text, genesis, crypto::verifier(), contracts::fact_reader());
   };
   Checked out{verify(file)};
   if (out.verification.ok) return out;
-  const auto again = written_again(file);
+  if (!in_utf8) {
+    out.verification.steps.back().detail = in_utf8.error().context;  // the checks end at a failure
+    return out;
+  }
+  const auto again = written_again(*in_utf8);
   if (again && *again != file) {
     // The values decide. Their form would only say that the file was saved again.
     ledger::Verification second = verify(*again);
     const bool is_resaved = second.ok;
     return {std::move(second), is_resaved};
-  }
-  if (const auto text = node::json_file_text(file); !text) {
-    out.verification.steps.back().detail = text.error().context;  // the checks end where one fails
   }
   return out;
 }
@@ -514,7 +524,7 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   TRY(make_room_for_page(options));
   TRY(const ledger::Genesis genesis, load_genesis(options.genesis));
   TRY(const std::string file, read_text_file(options.file, kEvidenceFileMax));
-  const auto in_utf8 = node::json_file_text(file);
+  const auto in_utf8 = text_of_own_file(file);
   if (in_utf8 && node::is_answer_file(*in_utf8)) {
     return show_answer_file(worded_as_parts(node::verify_answer(*in_utf8, genesis)), file, genesis,
                             options, context);
@@ -522,7 +532,9 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   TRY(const std::optional<OpenedClaim> claim, read_opened_claim(in_utf8 ? *in_utf8 : file));
   const ledger::Language language = language_of(options.language);
   const auto of_source = in_utf8 ? evidence_of_source(*in_utf8) : std::nullopt;
-  Checked checked = check(of_source ? *of_source : claim ? claim->evidence : file, genesis);
+  const auto inner = claim && !of_source ? claim->evidence : of_source;
+  Checked checked =
+      inner ? check(*inner, text_of_own_file(*inner), genesis) : check(file, in_utf8, genesis);
   const json sent = of_source ? open_source(*in_utf8, checked.verification) : json();
   const Opened opened = open_decisions(claim, checked.verification);
   const ledger::Verification& verification = checked.verification;

@@ -89,7 +89,7 @@ Result<std::vector<Source>> read_files(const DischargeOptions& options) {
   const std::string* other = nullptr;
   for (const std::string& path : options.files) {
     auto bytes = fhir::read_bundle_file(path == "-" ? "/dev/stdin" : path);
-    if (!bytes) return fail(bytes.error().code, path + ": " + bytes.error().context);
+    if (!bytes) return bytes.error();
     TRY(node::check_saved_encoding(options.saved_encoding, *bytes));
     // An export has an empty file for a type without resources.
     const auto is_empty = [&] { return bytes->find_first_not_of(" \t\r\n") == std::string::npos; };

@@ -99,7 +99,7 @@ Result<json> post_counter_bill(Context& context, const SettleOptions& options,
   auto bill = options.is_draft
                   ? Result<std::string>(std::string("{}"))
                   : fhir::read_bundle_file(options.file == "-" ? "/dev/stdin" : options.file);
-  if (!bill) return fail(bill.error().code, options.file + ": " + bill.error().context);
+  if (!bill) return bill.error();
   TRY(ApiClient client, context.connect());
   TRY(const std::string answer, client.send_file(target, *bill, "application/fhir+json"));
   json out = json::parse(answer, nullptr, false);

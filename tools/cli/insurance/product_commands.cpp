@@ -37,13 +37,6 @@ using contracts::Language;
 using contracts::Product;
 using nlohmann::json;
 
-/// A whole file; an error names it, since a command reads several.
-Result<std::string> read_text(const std::string& path, std::size_t bytes_max) {
-  auto text = fhir::read_bundle_file(path, bytes_max);
-  if (!text) return fail(text.error().code, path + " cannot be read, or is too large");
-  return text;
-}
-
 // ---------------------------------------------------------------- check
 
 Result<json> check(const std::string& path) {
@@ -373,7 +366,7 @@ Result<std::vector<contracts::BillSupplement>> read_supplements(const Product& p
                                                                 const ExplainOptions& options) {
   std::vector<contracts::BillSupplement> out;
   for (const auto& path : options.supplements) {
-    TRY(const std::string text, read_text(path, input::kSupplementBytesMax));
+    TRY(const std::string text, read_text_file(path, input::kSupplementBytesMax));
     TRY(out.emplace_back(), input::read_supplement_json(text, product.minor_digits));
   }
   return out;
@@ -382,7 +375,7 @@ Result<std::vector<contracts::BillSupplement>> read_supplements(const Product& p
 Result<contracts::CodeMap> tried_map(const ExplainOptions& options,
                                      std::vector<std::string>& notes) {
   TRY(const std::string file,
-      read_text(options.map, std::max(input::kCodeMapBytesMax, input::kCodeTableBytesMax)));
+      read_text_file(options.map, std::max(input::kCodeMapBytesMax, input::kCodeTableBytesMax)));
   if (input::begins_like_json(file) || options.map.ends_with(".json"))
     return input::read_code_map_json(file);
   TRY(input::CodeTable table, input::read_code_table(file, options.map, options.table));
@@ -427,7 +420,7 @@ Result<json> explain(const ExplainOptions& options) {
   fhir.person_id_systems = fhir::chain_person_id_systems(options.person_id_systems);
   fhir.currency = product.currency;
   fhir.minor_digits = product.minor_digits;
-  TRY(const std::string bytes, read_text(options.bill, fhir::kBundleBytesMax));
+  TRY(const std::string bytes, read_text_file(options.bill, fhir::kBundleBytesMax));
   TRY(const std::string bundle, fhir::to_utf8(bytes, options.table.encoding));
   TRY(fhir::DischargeFile file, fhir::read_discharges(bundle, fhir));
   TRY(add_tried_facts(options, file));

@@ -281,21 +281,6 @@ Result<crypto::Secret> read_seed(const std::string& keystore_file,
   return seed->clone();
 }
 
-Result<std::string> read_text_file(const std::string& path, std::size_t bytes_max) {
-  std::error_code error;
-  const auto size = std::filesystem::file_size(path, error);
-  if (error) return fail(Errc::io_failed, path + ": " + error.message());
-  if (size > bytes_max) {
-    return fail(Errc::limit_exceeded,
-                fmt::format("{}: {} bytes, at most {} are read", path, size, bytes_max));
-  }
-  std::ifstream in(path, std::ios::binary);
-  std::string out(size, '\0');
-  in.read(out.data(), static_cast<std::streamsize>(size));
-  if (!in) return fail(Errc::io_failed, path + ": cannot be read");
-  return out;
-}
-
 Result<std::string> read_json_file(const std::string& path, std::size_t bytes_max) {
   TRY(const std::string bytes, read_text_file(path, bytes_max));
   auto text = node::json_file_text(bytes);

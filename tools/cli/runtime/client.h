@@ -9,6 +9,7 @@
 
 #include "core/ids.h"
 #include "core/result.h"
+#include "core/text_file.h"
 #include "crypto/signing.h"
 #include "net/https_client.h"
 
@@ -167,9 +168,7 @@ TimeMs now_ms();
 const std::string& node_is_behind();
 TimeMs newest_block_time();
 
-/// Whole file, at most `bytes_max`.
-Result<std::string> read_text_file(const std::string& path, std::size_t bytes_max);
-/// The same of a JSON file, as UTF-8. Returns: also Errc::bad_json with file, line, column and the
+/// As read_text_file(), in UTF-8. Returns: also Errc::bad_json with file, line, column and the
 /// unexpected character.
 Result<std::string> read_json_file(const std::string& path, std::size_t bytes_max);
 Result<ledger::Genesis> read_genesis(const std::string& path);

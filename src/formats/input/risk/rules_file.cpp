@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "core/file.h"
+#include "core/text_file.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/text_encoding.h"
@@ -17,15 +18,8 @@ namespace baolian::input {
 namespace {
 
 Result<std::string> load_rule_text(const std::string& path) {
-  const auto bytes = fhir::read_bundle_file(path, kRuleFileBytesMax);
-  if (bytes) return fhir::with_place(path, fhir::to_utf8(*bytes));
-  if (bytes.error().code == Errc::fhir_too_large) {
-    return fail(Errc::limit_exceeded,
-                fmt::format("{} has more than {} bytes", path, kRuleFileBytesMax));
-  }
-  if (bytes.error().code == Errc::not_found)
-    return fhir::fail_at(Errc::not_found, path, "the file cannot be opened");
-  return fhir::with_place(path, bytes);
+  TRY(const std::string bytes, read_text_file(path, kRuleFileBytesMax));
+  return fhir::with_place(path, fhir::to_utf8(bytes));
 }
 
 }  // namespace
