@@ -99,6 +99,8 @@ void add_load_options(CLI::App& app, bench::Settings& settings, std::string& fau
 void add_output_options(CLI::App& app, bench::Settings& settings) {
   app.add_option("--directory", settings.directory,
                  "for the network's files: a new one, or empty; removed at the end");
+  app.add_flag("--sign-requests", settings.signs_requests,
+               "sign each request of the JSON API instead of each connection");
   app.add_flag("--keep", settings.keep, "leave the network's files");
   app.add_flag("--jrt0193", settings.jrt0193,
                "the five measures of JR/T 0193: rates of transactions and queries, synchronisation "

@@ -1,8 +1,8 @@
-// Signed requests with Node.js 26. It needs no library; see docs/integrate/start.md.
+// Signed requests and signed connections with Node.js 26. It needs no library; see docs/integrate/start.md.
 import { createHash, createPrivateKey, randomBytes, sign } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, realpathSync } from 'node:fs';
-import { request } from 'node:https';
+import { Agent, request } from 'node:https';
 import { text as readText } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { fileURLToPath } from 'node:url';
@@ -20,27 +20,44 @@ function little(size, number) {
 
 export const readKeyFile = (file) => Object.fromEntries(readFileSync(file, 'utf8').trim().split(/\s+/).map((line) => line.split('=')));
 
-export function authorization(member, method, target, body, time, nonce) {
+function signature(member, method, target, hash, time, nonce) {
   const key = createPrivateKey({ key: bytes(PKCS8_OF_ED25519 + member.seed), format: 'der', type: 'pkcs8' });
-  const described = Buffer.concat([text(method), text(target), sha256(body), little(8, time), nonce, bytes(member.fingerprint)]);
+  const described = Buffer.concat([text(method), text(target), hash, little(8, time), nonce, bytes(member.fingerprint)]);
   const signed = Buffer.concat([Buffer.from('baolian1'), Buffer.from([12]), bytes(member.chain_id), Buffer.alloc(8), sha256(described)]);
-  return `Baolian key=${member.key}, time=${time}, nonce=${nonce.toString('hex')}, signature=${sign(null, signed, key).toString('hex')}`;
+  return sign(null, signed, key).toString('hex');
 }
 
-export async function ask(member, method, target, body = '') {
+export const authorization = (member, method, target, body, time, nonce) =>
+  `Baolian key=${member.key}, time=${time}, nonce=${nonce.toString('hex')}, signature=${signature(member, method, target, sha256(body), time, nonce)}`;
+
+export const connectionAuthorization = (member, binding) =>
+  `Baolian-Connection key=${member.key}, signature=${signature(member, 'CONNECTION', '', binding, 0, Buffer.alloc(16))}`;
+
+/** One connection for many requests, one after the other. Once the node has closed it, open another. */
+export async function open(member, tls = {}) {
   const { hostname, port } = new URL(member.api);
   // No authority signed the certificate. Its fingerprint is checked before anything is sent.
-  const socket = connect({ host: hostname.replace(/[[\]]/g, ''), port: Number(port || 443), rejectUnauthorized: false });
-  socket.setTimeout(70_000, () => socket.destroy(new Error('the node does not answer')));
-  try {
-    await once(socket, 'secureConnect');
-    if (!sha256(socket.getPeerCertificate().raw).equals(bytes(member.fingerprint))) throw new Error('this is not the node of the profile');
-    const headers = { Authorization: authorization(member, method, target, body, Date.now(), randomBytes(16)) };
-    const [answer] = await once(request(member.api, { method, path: target, headers, createConnection: () => socket }).end(body), 'response');
-    return { status: answer.statusCode, body: await readText(answer) };
-  } finally {
+  const socket = connect({ host: hostname.replace(/[[\]]/g, ''), port: Number(port || 443), rejectUnauthorized: false, ...tls });
+  await once(socket, 'secureConnect', { signal: AbortSignal.timeout(70_000) });
+  if (!sha256(socket.getPeerCertificate().raw).equals(bytes(member.fingerprint))) {
     socket.destroy();
+    throw new Error('this is not the node of the profile');
   }
+  const agent = Object.assign(new Agent({ keepAlive: true, maxSockets: 1 }), { createConnection: () => socket });
+  const header = connectionAuthorization(member, socket.exportKeyingMaterial(32, 'EXPORTER-Channel-Binding'));
+  async function send(method, target, body = '', Authorization = header) {
+    if (socket.destroyed) throw new Error('the connection is closed');
+    const options = { method, path: target, headers: { Authorization }, agent, signal: AbortSignal.timeout(70_000) };
+    const [answer] = await once(request(member.api, options).end(body), 'response');
+    return { status: answer.statusCode, body: await readText(answer) };
+  }
+  return { header, send, [Symbol.dispose]: () => socket.destroy() };
+}
+
+/** A single request with a signature of its own, which also passes a proxy. */
+export async function ask(member, method, target, body = '') {
+  using connection = await open(member);
+  return await connection.send(method, target, body, authorization(member, method, target, body, Date.now(), randomBytes(16)));
 }
 
 if (process.argv[1] && realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {

@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/ids.h"
+
 namespace baolian::net {
 
 /// Header fields in order. Received names are in lower case; sent names keep their case.
@@ -24,6 +26,12 @@ inline std::optional<std::string_view> find_header(const HttpHeaders& headers,
   return std::string_view(at->second);
 }
 
+/// What the requests of one connection share. Only the request in progress may use it.
+struct HttpConnection {
+  std::optional<Hash> channel_binding{};  ///< see channel_binding() in tls_context.h
+  std::string admitted{};  ///< the Authorization header that the handler has verified
+};
+
 struct HttpRequest {
   std::string method;                        ///< "GET", "POST" ... as sent
   std::string target;                        ///< path and query as sent; a signature covers them
@@ -36,6 +44,7 @@ struct HttpRequest {
   /// Set by HttpHeaderCheck; exists for as long as the request.
   std::shared_ptr<const void> admission = {};
   bool is_tls = true;  ///< false: it came over plain HTTP
+  std::shared_ptr<HttpConnection> connection = {};
 };
 
 struct HttpResponse {

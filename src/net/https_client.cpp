@@ -161,6 +161,9 @@ class HttpsClient::State {
     run();
     if (failed) return connect_error(Errc::tls_failed, "the TLS handshake failed", failed);
     ++connection_count_;
+    const auto binding =
+        config_.authorize ? channel_binding(stream_->native_handle()) : std::nullopt;
+    authorization_ = binding ? config_.authorize(*binding) : "";
     return ok();
   }
 
@@ -238,6 +241,7 @@ class HttpsClient::State {
   /// Reads while writing, because a server may refuse a large body before it has received all of
   /// it.
   Exchange exchange(Request& request) {
+    if (!authorization_.empty()) request.set(http::field::authorization, authorization_);
     Transfer transfer(request);
     auto& parser = transfer.in;
     parser.header_limit(kResponseHeaderBytesMax);
@@ -273,6 +277,7 @@ class HttpsClient::State {
   std::optional<asio::ssl::context> tls_;
   CertificateJudge judge_;
   std::optional<Stream> stream_;
+  std::string authorization_;  // of stream_
   beast::flat_buffer buffer_;
   asio::steady_timer timer_{io_};
   error_code ignored_;

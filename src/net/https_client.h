@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -22,6 +23,9 @@ struct HttpsClientConfig {
   /// total.
   std::uint32_t request_timeout_ms = 30000;
   std::uint64_t response_bytes_max = 256 * 1024 * 1024;
+  /// Gets the channel_binding() of each new connection. Returns the header Authorization for all
+  /// its requests.
+  std::function<std::string(const Hash&)> authorize = {};
 };
 
 /// A connection to one server.

@@ -227,14 +227,15 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
   void handshake() {
     if (stream_.tls() == nullptr) return read_header();
     lowest().expires_after(milliseconds(core_.config.handshake_timeout_ms));
-    stream_.tls()->async_handshake(asio::ssl::stream_base::server,
-                                   [self = shared_from_this()](const error_code& failed) {
-                                     if (failed) {
-                                       ++self->core_.failed_handshakes;
-                                       return self->finish();
-                                     }
-                                     self->read_header();
-                                   });
+    stream_.tls()->async_handshake(
+        asio::ssl::stream_base::server, [self = shared_from_this()](const error_code& failed) {
+          if (failed) {
+            ++self->core_.failed_handshakes;
+            return self->finish();
+          }
+          self->shared_->channel_binding = channel_binding(self->stream_.tls()->native_handle());
+          self->read_header();
+        });
   }
 
   void read_header() {
@@ -287,6 +288,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
     request_.headers = headers_of(message);
     request_.remote_address = remote_address_;
     request_.is_tls = stream_.tls() != nullptr;
+    request_.connection = shared_;
     return true;
   }
 
@@ -517,6 +519,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
   std::optional<http::request_parser<http::string_body>> parser_;
   std::optional<http::response<http::empty_body>> continue_;
   HttpRequest request_;  // being read
+  const std::shared_ptr<HttpConnection> shared_ = std::make_shared<HttpConnection>();
   std::optional<TransferClock> body_clock_;
   asio::steady_timer body_timer_{stream_.get_executor()};
   std::optional<http::response<http::string_body>> response_;

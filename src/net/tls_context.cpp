@@ -156,6 +156,16 @@ Result<void> set_certificate_judge(ssl_st* connection, const CertificateJudge* j
   return ok();
 }
 
+std::optional<Hash> channel_binding(ssl_st* connection) {
+  constexpr std::string_view kLabel = "EXPORTER-Channel-Binding";
+  Hash out;
+  const bool is_exported =
+      SSL_version(connection) >= TLS1_3_VERSION &&
+      SSL_export_keying_material(connection, out.bytes.data(), out.bytes.size(), kLabel.data(),
+                                 kLabel.size(), nullptr, 0, 0) == 1;
+  return is_exported ? std::optional(out) : std::nullopt;
+}
+
 std::string_view agreed_protocol(const ssl_st* connection) {
   const unsigned char* chosen = nullptr;
   unsigned int size = 0;

@@ -3,8 +3,10 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string_view>
 
+#include "core/ids.h"
 #include "core/result.h"
 #include "net/openssl_handles.h"
 #include "net/tls_identity.h"
@@ -38,6 +40,10 @@ Result<SslContextHandle> https_client_tls_context();
 /// Sets the judge of one connection. Without a judge every certificate is refused. The judge must
 /// live until the handshake is complete. Returns: Errc::tls_failed.
 Result<void> set_certificate_judge(ssl_st* connection, const CertificateJudge* judge);
+
+/// The value `tls-exporter` of RFC 9266, which only the two ends of this session know. nullopt
+/// below TLS 1.3. Requires: the handshake is complete.
+std::optional<Hash> channel_binding(ssl_st* connection);
 
 /// What both sides agreed on by ALPN; empty if nothing.
 std::string_view agreed_protocol(const ssl_st* connection);

@@ -17,6 +17,16 @@ constexpr std::uint32_t kRequestTimeoutMs = 60'000;
 constexpr auto kGiveUp = std::chrono::seconds(120);
 constexpr auto kCallAgainAfter = std::chrono::milliseconds(50);
 
+net::HttpsClientConfig signed_connection_of(const Holder& holder) {
+  net::HttpsClientConfig out = connection_of(holder.profile);
+  if (holder.signs_requests) return out;
+  out.authorize = [&holder](const Hash& binding) {
+    return node::sign_api_connection(binding, holder.profile.chain_id, *holder.signer,
+                                     holder.profile.fingerprint);
+  };
+  return out;
+}
+
 }  // namespace
 
 Result<Holder> load_holder(const Cluster& cluster, const std::string& node,
@@ -25,7 +35,8 @@ Result<Holder> load_holder(const Cluster& cluster, const std::string& node,
   TRY(const crypto::Secret passphrase, cli::read_passphrase_file(profile.passphrase_file));
   TRY(const crypto::Keystore keys, crypto::Keystore::load(profile.keystore_file, passphrase));
   TRY(const crypto::Secret* seed, keys.require("member"));
-  return Holder{node, std::move(profile), crypto::make_signer(*seed)};
+  return Holder{node, std::move(profile), crypto::make_signer(*seed),
+                cluster.settings().signs_requests};
 }
 
 Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::string& role) {
@@ -52,15 +63,17 @@ std::string problem_of(const Result<Answer>& answer) {
   return fmt::format("HTTP {}: {}", answer->status, (has_message ? body["message"] : body).dump());
 }
 
-Caller::Caller(const Holder& holder) : holder_(&holder), http_(connection_of(holder.profile)) {}
+Caller::Caller(const Holder& holder) : holder_(&holder), http_(signed_connection_of(holder)) {}
 
 Result<Answer> Caller::request(const std::string& method, const std::string& target,
                                std::string body, const std::string& type) {
   const cli::Profile& profile = holder_->profile;
-  net::HttpHeaders headers = {
-      {"Authorization",
-       node::sign_api_request(method, target, body, cli::now_ms(), profile.chain_id,
-                              *holder_->signer, profile.fingerprint)}};
+  net::HttpHeaders headers;
+  if (holder_->signs_requests) {
+    headers.emplace_back("Authorization", node::sign_api_request(
+                                              method, target, body, cli::now_ms(), profile.chain_id,
+                                              *holder_->signer, profile.fingerprint));
+  }
   if (!body.empty()) headers.emplace_back("Content-Type", type);
   TRY(const net::HttpResponse response, http_.request(method, target, std::move(body), headers));
   Answer out{response.status, nlohmann::json::parse(response.body, nullptr, false)};

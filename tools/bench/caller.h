@@ -21,6 +21,7 @@ struct Holder {
   std::string node;  ///< short name of the institution
   cli::Profile profile;
   std::unique_ptr<const crypto::Signer> signer;
+  bool signs_requests = false;
 };
 
 /// `role`: see Cluster::profile().

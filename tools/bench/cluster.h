@@ -62,6 +62,7 @@ class Cluster {
 
   /// Whether the nodes' files lie in memory, where fsync costs nothing.
   bool is_in_memory() const;
+  const Settings& settings() const { return settings_; }
   const ledger::Genesis& genesis() const { return genesis_; }
   /// In the order of the genesis.
   const std::vector<Party>& parties() const { return parties_; }

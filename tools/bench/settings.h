@@ -40,6 +40,7 @@ struct Settings {
   std::uint64_t other_records = 400'000;  ///< that only stand there
 
   // The load.
+  bool signs_requests = false;  ///< of the JSON API, instead of each connection
   std::size_t ops_per_tx = 100;
   std::size_t tx_per_call = 1;
   std::size_t persons_per_call = 1000;  ///< enrolment

@@ -173,6 +173,33 @@ def check_clients(net, member):
             check("not the node" in net.run(*program, client, other, "GET", "/v1/me", fine=(1,)).stderr, client)
 
 
+def check_signed_connection(net, member):
+    """Needs the key file of check_clients(), and suspends its member."""
+    with subprocess.Popen(["node", ROOT / "tests" / "clients" / "connection.mjs", net.root / "his.key"],
+                          stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
+        def send(way, *request):
+            print(json.dumps([way, *(request or ("GET", "/v1/me"))]), file=client.stdin, flush=True)
+            answer = json.loads(client.stdout.readline())
+            return answer["status"], json.loads(answer["body"])
+
+        def expect(status, words, *how):
+            got, answer = send(*how)
+            check(got == status and words in json.dumps(answer), f"{how[:3]}: {got} {answer}")
+
+        bill = ("POST", "/v1/discharges", (net.root / "discharge.json").read_text(encoding="utf-8"))
+        expect(200, member, "same")
+        expect(200, "repeated", "same", *bill)
+        expect(403, "not_authorized", "same", "GET", "/v1/tokens")
+        expect(401, "over this connection", "replayed")
+        expect(401, "over this connection", "replayed", *bill)
+        expect(401, "over this connection", "forged")
+        expect(401, "TLS 1.3", "old_tls")
+        expect(200, member, "signed")
+        expect(200, member, "same")
+        net.cli(ADMIN, "member", "suspend", member)
+        expect(403, "no valid member", "same")
+
+
 def interrupt(net, restore):
     """The restore fails after it has copied the store: a file is in the place of the vault."""
     vault = net.data(NODE) / "vault"
@@ -246,6 +273,7 @@ def test(make, options):
     check_clients(net, his)
     check_restores(net, new)
     check_restored_code(net)
+    check_signed_connection(net, his)
     token = new()["token"]
     net.cli(ADMIN, "member", "suspend", member)
     refused(call(net, token, "GET /v1/me"), "no valid member", 403)

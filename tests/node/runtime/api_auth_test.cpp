@@ -223,5 +223,23 @@ TEST_CASE("a key of another algorithm is refused", "[api-auth]") {
       check(node, sign_api_request("POST", "/v1/records?x=1", "{\"a\":1}", kNow, kChain, *toy)));
 }
 
+TEST_CASE("a signature admits only its connection, at its node", "[api-auth]") {
+  const Client client;
+  const Hash server = numbered<Hash>(9);
+  const ApiAuthenticator node(kChain, crypto::verifier(), {.server = server});
+  net::HttpConnection own{numbered<Hash>(1)};
+  net::HttpConnection other{numbered<Hash>(2)};
+  net::HttpConnection without_tls;
+  const std::string header = sign_api_connection(numbered<Hash>(1), kChain, *client.signer, server);
+  CHECK(node.check_connection(header, &own).value() == client.signer->public_key());
+  CHECK(node.check_connection(header, &own).value() == client.signer->public_key());
+  require_refused(node.check_connection(header, &other));
+  require_refused(node.check_connection(header, &without_tls));
+  require_refused(node.check_connection(header.substr(0, header.find(',')), &own));
+  require_refused(node.check_connection(
+      sign_api_connection(numbered<Hash>(1), kChain, *client.signer, numbered<Hash>(8)), &own));
+  CHECK_FALSE(is_connection_signature(client.sign()));
+}
+
 }  // namespace
 }  // namespace baolian::node

@@ -355,10 +355,12 @@ void Api::take_transactions(Job& job) {
                        });
 }
 
-/// Returns the key that signed the request, if the signature is valid.
+/// Returns the key that signed the request or its connection, if the signature is valid.
 Result<PublicKey> Api::authenticate(const net::HttpRequest& request) {
   const auto header = net::find_header(request.headers, "authorization");
   if (!header) return unsigned_error();
+  if (is_connection_signature(*header))
+    return authenticator_.check_connection(*header, request.connection.get());
   const auto* const admission =
       static_cast<const ApiAuthenticator::Admission*>(request.admission.get());
   return authenticator_.check(*header, request.method, request.target, request.body,
@@ -417,14 +419,14 @@ net::HttpHeaderCheck Api::header_check() {
     if (is_of_stranger(request)) return open_route_.check_header(request);
     if (is_transactions(request) || is_open(request)) return std::nullopt;
     const auto route = [&] { return find_route(routed_method(request), segments(request.path)); };
-    if (const auto token = bearer_token(request)) {
-      const auto key = check_token_(*token, request, route());
+    const auto header = net::find_header(request.headers, "authorization");
+    if (!header) return refuse_credentials(request, route(), unsigned_error());
+    if (const auto token = bearer_token(request); token || is_connection_signature(*header)) {
+      const auto key = token ? check_token_(*token, request, route()) : authenticate(request);
       if (!key) return refuse_credentials(request, route(), key.error());
       request.client = key->hex();
       return std::nullopt;
     }
-    const auto header = net::find_header(request.headers, "authorization");
-    if (!header) return refuse_credentials(request, route(), unsigned_error());
     auto admitted = authenticator_.admit(*header, services_.clock());
     if (!admitted) return refuse_credentials(request, route(), admitted.error());
     request.client = (*admitted)->key.hex();

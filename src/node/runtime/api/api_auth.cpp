@@ -11,10 +11,16 @@ namespace baolian::node {
 namespace {
 
 constexpr std::string_view kScheme = "Baolian ";
+constexpr std::string_view kConnectionScheme = "Baolian-Connection ";
 
 Error refuse(std::string why) { return fail(Errc::not_authorized, std::move(why)); }
 
 Hash request_hash(const ApiRequest& request) { return crypto::digest(encode(request)); }
+
+/// No request has this description: it would need the time 0, and a body with this hash.
+Hash connection_hash(const Hash& channel_binding, const Hash& server) {
+  return request_hash({"CONNECTION", "", channel_binding, TimeMs{}, ApiNonce{}, server});
+}
 
 /// The value of `name=` in a comma-separated list.
 std::optional<std::string_view> part(std::string_view list, std::string_view name) {
@@ -88,6 +94,42 @@ std::string sign_api_request(std::string_view method, std::string_view target,
   return std::string(kScheme) + "key=" + signer.public_key().hex() +
          ", time=" + std::to_string(now.value) + ", nonce=" + request.nonce.hex() +
          ", signature=" + signature.hex();
+}
+
+std::string sign_api_connection(const Hash& channel_binding, const ChainId& chain,
+                                const crypto::Signer& signer, const Hash& server) {
+  const Signature signature = signer.sign_object(crypto::ObjectType::api_request, chain, Epoch{},
+                                                 connection_hash(channel_binding, server));
+  return std::string(kConnectionScheme) + "key=" + signer.public_key().hex() +
+         ", signature=" + signature.hex();
+}
+
+bool is_connection_signature(std::string_view authorization) {
+  return authorization.starts_with(kConnectionScheme);
+}
+
+Result<PublicKey> ApiAuthenticator::check_connection(std::string_view authorization,
+                                                     net::HttpConnection* connection) const {
+  const std::string_view list = authorization.substr(kConnectionScheme.size());
+  const auto key = PublicKey::from_hex_text(part(list, "key").value_or(""));
+  if (key && connection != nullptr && connection->admitted == authorization) return *key;
+  const auto signature = Signature::from_hex_text(part(list, "signature").value_or(""));
+  if (!key || !signature) {
+    return refuse("the Authorization header must be 'Baolian-Connection key=, signature='");
+  }
+  if (connection == nullptr || !connection->channel_binding) {
+    return refuse("only a connection of TLS 1.3 can be signed; sign each request instead");
+  }
+  TRY(check_key(*key));
+  if (!verifier_.verify_object(*key, crypto::ObjectType::api_request, chain_, Epoch{},
+                               connection_hash(*connection->channel_binding, options_.server),
+                               *signature)) {
+    return refuse(
+        "the signature is not by this key over this connection; sign each new connection, or each "
+        "request if a proxy ends TLS");
+  }
+  connection->admitted = authorization;
+  return *key;
 }
 
 Result<void> ApiAuthenticator::check_key(const PublicKey& key) const {

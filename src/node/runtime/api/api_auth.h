@@ -1,5 +1,5 @@
-/// Signed API requests: the caller is identified by a member key, not by a session
-/// (docs/integrate/api.md, "Authentication").
+/// A member key signs each API request, or one TLS connection (docs/integrate/api.md,
+/// "Authentication").
 #pragma once
 
 #include <functional>
@@ -13,6 +13,7 @@
 #include "core/codec.h"
 #include "core/ids.h"
 #include "crypto/signing.h"
+#include "net/http_message.h"
 
 namespace baolian::node {
 
@@ -45,6 +46,12 @@ inline constexpr std::uint64_t kApiWindowMs = 60'000;
 std::string sign_api_request(std::string_view method, std::string_view target,
                              std::string_view body, TimeMs now, const ChainId& chain,
                              const crypto::Signer& signer, const Hash& server = {});
+
+/// Returns the value of the Authorization header for all requests of the connection with this
+/// net::channel_binding().
+std::string sign_api_connection(const Hash& channel_binding, const ChainId& chain,
+                                const crypto::Signer& signer, const Hash& server);
+bool is_connection_signature(std::string_view authorization);
 
 /// Verifies signed requests and remembers their nonces while the time window lasts. Thread-safe.
 class ApiAuthenticator {
@@ -82,6 +89,11 @@ class ApiAuthenticator {
   Result<PublicKey> check(std::string_view authorization, std::string_view method,
                           std::string_view target, std::string_view body, TimeMs now,
                           const Admission* admission = nullptr);
+
+  /// Returns the key that signed this connection. Verifies a header only the first time that the
+  /// connection has it. Returns: Errc::not_authorized with the correction to make.
+  Result<PublicKey> check_connection(std::string_view authorization,
+                                     net::HttpConnection* connection) const;
 
  private:
   using Seen = std::pair<ApiNonce, PublicKey>;  // nonces differ in their first byte
