@@ -6,6 +6,7 @@
 #include "ledger/chain/index_format.h"
 #include "ledger/chain/replay_store.h"
 #include "ledger/chain/whole_chain.h"
+#include "ledger/storage/write_behind.h"
 #include "replica/executor.h"
 
 namespace baolian::node {
@@ -27,8 +28,11 @@ Result<void> execute_all(const ledger::WholeChain& stored,
                          std::unique_ptr<ledger::KeyValueStore> replay,
                          const ledger::Genesis& genesis, const crypto::Verifier& verifier,
                          const ReindexProgress& progress) {
+  constexpr std::size_t kGatheredBytes = std::size_t{16} << 20;
+  auto store = std::make_unique<ledger::WriteBehindStore>(std::move(replay), kGatheredBytes);
+  ledger::WriteBehindStore& gathered = *store;
   TRY(const auto chain,
-      ledger::Chain::open(std::move(replay), genesis, contracts::genesis_writes(genesis)));
+      ledger::Chain::open(std::move(store), genesis, contracts::genesis_writes(genesis)));
   Executor executor(*chain, verifier, [&stored](Height height, const crypto::EpochRecord&) {
     return stored.epoch_fixed_at(height);
   });
@@ -45,6 +49,7 @@ Result<void> execute_all(const ledger::WholeChain& stored,
     if (const auto certificate = stored.certificate(height)) executor.put_certificate(*certificate);
     if (progress) progress(height, stored.newest());
   }
+  gathered.flush();
   return ok();
 }
 
