@@ -11,6 +11,7 @@
 #include "core/clock.h"
 #include "core/file.h"
 #include "node/audit/audit_routes.h"
+#include "node/audit/operation_index.h"
 #include "node/audit/person/inquiry_desk.h"
 #include "node/claims/access/emergency_access.h"
 #include "node/claims/access/revoked_forms.h"
@@ -62,6 +63,7 @@
 #include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/life_routes.h"
+#include "node/insurance/policies/policy_index.h"
 #include "node/insurance/policies/premium_collector.h"
 #include "node/insurance/policies/premium_service.h"
 #include "node/insurance/pricing/simulation_routes.h"
@@ -100,6 +102,7 @@
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/mesh/presence.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/scheduling/clean_stop.h"
 #include "node/runtime/scheduling/event_dispatcher.h"
 #include "node/runtime/senders/senders.h"
 #include "node/runtime/store/case_answers.h"
@@ -255,6 +258,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
   ChainBookings bookings{services, std::bind_front(&Monitor::has_caught_up, &monitor)};
   ClaimWork work{reconciler, std::bind_front(&Readiness::since, &readiness)};
   ClaimIndex index{services};
+  PolicyIndex policy_index{services};
+  OperationIndex operation_index{services};
   const std::function<bool()> has_handled_all = [this] {
     return monitor.has_caught_up() && index.wait() && index.wait_for_records();
   };
@@ -302,6 +307,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
                              std::bind_front(&Monitor::set_problem, &monitor, "figures")};
   RecordIndexer record_indexer{services};
   EventDispatcher dispatcher{services, known_certified, event_handlers()};
+  CleanStops stops{services};
   bool has_swept = false;
   Task old_files{reconciler,
                  {.name = "old_files",
@@ -503,7 +509,18 @@ EventDispatcher::Handlers InstitutionParts::State::event_handlers() {
     index.save();
     return sender->oldest_open();
   };
-  return {.on_start = std::bind_front(&ClaimIndex::open, &index),
+  const auto on_start = [this](Height cursor) {
+    const std::optional<Height> unindexed = index.open(cursor);
+    if (!unindexed) return;
+    policy_index.rebuild();
+    operation_index.rebuild(*unindexed);
+    reconciler.rescan_all();
+  };
+  const auto on_operation = [this](Height height, std::uint32_t leaf, const auto&... operation) {
+    operation_index.add({height, LeafNumber{leaf}}, operation...);
+  };
+  return {.on_start = on_start,
+          .on_operation = on_operation,
           .on_urgent = std::bind_front(&State::on_record_event, this),
           .institution_of = hospital_of,
           .on_event = std::bind_front(&State::on_event, this),
@@ -534,6 +551,7 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
   const ledger::Event& event = one.event;
   const ledger::OperationLeaf& leaf = (*one.leaves)[one.index];
   record_indexer.flush();  // the events of skipped blocks come without on_progress
+  policy_index.on_event(event, leaf);
   claims->on_event(event, leaf);
   claim_notices->on_event(event, one.height);
   bookings.on_event(event);
@@ -624,6 +642,7 @@ Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& bas
   state->add_recovery_parts();
   TRY(state->reports.logs().load());
   state->report_needs();
+  state->stops.resume();
   return std::unique_ptr<InstitutionParts>(new InstitutionParts(std::move(state)));
 }
 
@@ -648,6 +667,7 @@ OpenRoute InstitutionParts::open_office(const Hash& fingerprint) {
 void InstitutionParts::stop() {
   state_->reconciler.stop();
   state_->dispatcher.save_cursor();
+  state_->stops.note();
 }
 
 void InstitutionParts::on_certified(Height height) { state_->dispatcher.on_certified(height); }
@@ -677,6 +697,7 @@ ApiParts InstitutionParts::api_parts() const {
       *all.attestation,
       *all.adjudication,
       all.index,
+      all.policy_index,
       *all.payments,
       *all.contents,
       all.replica,

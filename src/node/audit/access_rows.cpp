@@ -274,10 +274,14 @@ std::vector<Role> roles_of_reader(const ledger::StateReader& state, const Access
 }  // namespace
 
 AccessList accesses_of(const ledger::Chain& chain, const std::vector<ledger::LogId>& logs,
-                       TimeMs from, TimeMs to, std::size_t limit) {
+                       TimeMs from, TimeMs to, std::size_t limit,
+                       std::span<const ledger::LogEntry> refusals) {
   AccessCollector collector(chain, from, to);
   std::uint64_t missing = 0;
   std::optional<TimeMs> more_from;
+  if (refusals.size() >= limit) more_from = refusals[limit - 1].time;
+  for (const ledger::LogEntry& one : refusals.first(std::min(limit, refusals.size())))
+    collector.add(one);
   for (const ledger::LogId& log : logs) {
     const bool is_denials = log.kind == ledger::LogKind::denials_of_subject ||
                             log.kind == ledger::LogKind::denials_by_institution;

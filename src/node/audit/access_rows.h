@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -82,9 +83,11 @@ struct AccessList {
 inline constexpr std::size_t kAccessEntriesMax = 20'000;
 
 /// Accesses in these logs with any step at from <= time < to. Also reads a request's steps outside
-/// of the window, so that its row is complete. `limit`: as kAccessEntriesMax.
+/// of the window, so that its row is complete. `limit`: as kAccessEntriesMax. `refusals` count as
+/// one more log; they are ascending and in the window.
 AccessList accesses_of(const ledger::Chain& chain, const std::vector<ledger::LogId>& logs,
-                       TimeMs from, TimeMs to, std::size_t limit = kAccessEntriesMax);
+                       TimeMs from, TimeMs to, std::size_t limit = kAccessEntriesMax,
+                       std::span<const ledger::LogEntry> refusals = {});
 /// All accesses in a log, however many there are.
 void each_access(const ledger::Chain& chain, const ledger::LogId& log,
                  const std::function<void(const AccessRow&)>& visit,

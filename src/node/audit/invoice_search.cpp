@@ -1,25 +1,20 @@
 #include "node/audit/invoice_search.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
-#include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
-#include "core/clock.h"
+#include "node/audit/operation_index.h"
 #include "node/audit/operation_search.h"
 #include "node/claims/common/reported_numbers.h"
 
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kInvoiceSearchMs = 10'000;
-constexpr std::uint64_t kInvoiceHeightsAtOnce = 256;
-
-bool is_report_of_bill(const ledger::OperationRow& row) {
-  return row.kind == static_cast<std::uint16_t>(contracts::ClaimsReport::kKind) ||
-         row.kind == static_cast<std::uint16_t>(contracts::ClaimsAmend::kKind);
-}
+/// Of one answer. The other ones of the last block come with them.
+constexpr std::size_t kAttemptsOfPage = 10'000;
 
 /// A report or correction that names the invoice.
 struct InvoiceSubmission {
@@ -35,18 +30,16 @@ struct InvoiceSubmission {
 
 class InvoiceSearch {
  public:
-  InvoiceSearch(const Services& services, const AskedInvoice& invoice)
-      : services_(services), invoice_(invoice) {
-    const bool has_code = invoice.hospitals.empty();
-    const auto reported =
-        has_code ? reported_invoices(services, invoice.code, invoice.number)
-                 : reported_local_invoices(services, invoice.hospitals, invoice.number);
-    tags_.insert(reported.begin(), reported.end());
-    tags_.insert(invoice_tag(services, invoice.code, invoice.number));
-    if (has_code) {
-      const auto spellings = invoice_spellings(services, invoice.code, invoice.number);
-      tags_.insert(spellings.begin(), spellings.end());
+  /// `local`: from possible_local_invoices().
+  InvoiceSearch(const Services& services, const AskedInvoice& invoice, std::set<InvoiceTag> local)
+      : services_(services), invoice_(invoice), local_(std::move(local)) {
+    if (invoice.hospitals.empty()) {
+      tags_.insert_range(reported_invoices(services, invoice.code, invoice.number));
+      tags_.insert_range(invoice_spellings(services, invoice.code, invoice.number));
+    } else {
+      add_standing_local_tags();
     }
+    tags_.insert(invoice_tag(services, invoice.code, invoice.number));
     for (const InvoiceTag& tag : tags_) {
       for (const auto& one : contracts::invoices_of_tag(services.state(), tag)) {
         const auto stay = contracts::find_encounter(services.state(), one.invoice.encounter);
@@ -56,10 +49,20 @@ class InvoiceSearch {
     std::ranges::sort(stays_, {}, &contracts::EncounterState::reported_at);
   }
 
-  void search(Height first, Height last) {
-    for (const auto& place : find_operations(services_.chain, first, last, is_report_of_bill)) {
-      if (auto one = submission_at(place)) found_.push_back(*std::move(one));
+  /// Returns the last block that it has searched.
+  Result<Height> search(Height after, Height last) {
+    std::set<InvoiceTag> tags = local_;
+    tags.insert_range(tags_);
+    tags.emplace();  // of the operations that could not be read
+    TRY(const auto keys, services_.store.keys_of(kReportsOfInvoices, {tags.begin(), tags.end()}));
+    std::size_t count = 0;
+    for (const auto& [height, leaf] : std::set(std::from_range, std::views::values(keys))) {
+      if (height <= after || height > last) continue;
+      if (++count > kAttemptsOfPage && height != height_) return height_;
+      auto one = submission_at({{}, height, static_cast<std::uint32_t>(leaf.value), 0, {}});
+      if (one) found_.push_back(*std::move(one));
     }
+    return last;
   }
 
   /// Sorts what was found into the members of the answer.
@@ -94,6 +97,22 @@ class InvoiceSearch {
   bool lacks_blocks() const { return unreadable_ > 0 || services_.chain.base() > Height{}; }
 
  private:
+  void add_standing_local_tags() {
+    const auto first = reported_invoice(services_, "", invoice_.number);
+    if (first) local_.insert(*first);
+    for (const InvoiceTag& tag : local_) {
+      for (const auto& one : contracts::invoices_of_tag(services_.state(), tag)) {
+        const EncounterId& id = one.invoice.encounter;
+        const auto stay = contracts::find_encounter(services_.state(), id);
+        if (stay && std::ranges::contains(invoice_.hospitals, stay->reporter) &&
+            (tag == first ||
+             std::ranges::contains(
+                 local_invoice_tags(services_, stay->reporter, invoice_.number, id), tag)))
+          tags_.insert(tag);
+      }
+    }
+  }
+
   v1::InvoiceReport facts_of(const contracts::EncounterState& stay) const {
     return {.reported_ms = stay.reported_at,
             .reporter = stay.reporter,
@@ -145,18 +164,11 @@ class InvoiceSearch {
       return std::nullopt;
     }
     const ledger::OperationLeaf& leaf = (*leaves_)[place.operation];
-    const auto operation = decode<ledger::Operation>(leaf.operation);
+    const auto report = invoices_in(services_.state(), leaf);
     const auto receipt = decode<ledger::Receipt>(leaf.receipt);
-    const auto sender = member_of_key(services_.state(), leaf.sender);
-    if (!operation || !receipt || !sender) return std::nullopt;
-    const InstitutionId& reporter = sender->institution;
-    std::optional<InvoiceSubmission> out;
-    if (const auto report = contracts::content_of<contracts::ClaimsReport>(*operation)) {
-      out = naming_invoice({reporter, contracts::encounter_id(reporter, report->encounter), {}},
-                           report->invoices);
-    } else if (const auto amend = contracts::content_of<contracts::ClaimsAmend>(*operation)) {
-      out = naming_invoice({reporter, amend->encounter, {}, true}, amend->invoices);
-    }
+    if (!report || !receipt) return std::nullopt;
+    const InstitutionId& reporter = report->reporter;
+    auto out = naming_invoice({reporter, report->stay, {}, report->is_correction}, report->lines);
     if (!out) return out;
     out->time = header->timestamp;
     out->code = receipt->code;
@@ -183,7 +195,7 @@ class InvoiceSearch {
       std::ranges::for_each(
           find_operations(chain, height_at(chain, stay.reported_at),
                           Height{height_at(chain, stay.reported_at + 1).value - 1},
-                          is_report_of_bill),
+                          [](const auto& row) { return is_report_of_bill(row.kind); }),
           take);
       if (is_found) continue;
       find_entry(
@@ -200,7 +212,8 @@ class InvoiceSearch {
 
   const Services& services_;
   const AskedInvoice& invoice_;
-  std::set<InvoiceTag> tags_;
+  std::set<InvoiceTag> local_;
+  std::set<InvoiceTag> tags_;                     ///< that name the invoice, whoever reports them
   std::vector<contracts::EncounterState> stays_;  ///< whose reports stand
   std::vector<InvoiceSubmission> found_;
   std::size_t unreadable_ = 0;
@@ -212,16 +225,12 @@ class InvoiceSearch {
 
 Result<v1::AuditInvoice::Out> search_invoice(const Services& services, const AskedInvoice& invoice,
                                              Height after, Height last) {
-  const Stopwatch watch;
+  TRY(check_operation_index(services));
   const ledger::Chain& chain = services.chain;
-  InvoiceSearch search(services, invoice);
+  TRY(auto local, possible_local_invoices(services, invoice.hospitals, invoice.number));
+  InvoiceSearch search(services, invoice, std::move(local));
   const Height before = std::min(std::max(chain.base(), after), last);
-  Height end = before;
-  while (end < last && (end == before || watch.ms() < kInvoiceSearchMs)) {
-    const Height first = end.next();
-    end = Height{std::min(last.value, end.value + kInvoiceHeightsAtOnce)};
-    search.search(first, end);
-  }
+  TRY(const Height end, search.search(before, last));
   if (after == Height{} && !search.has_report()) {
     return fail(Errc::not_found,
                 end == last && !search.lacks_blocks()

@@ -16,10 +16,13 @@
 #include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
 #include "node/audit/legal_bases.h"
+#include "node/audit/operation_index.h"
 #include "node/audit/person_accesses.h"
+#include "node/claims/common/claim_index.h"
 #include "node/claims/insurer/payments/bank_journal.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
+#include "node/runtime/api/resources.h"
 #include "node/runtime/base/audit_log_page.h"
 #include "node/runtime/store/commitment_openings.h"
 
@@ -173,18 +176,14 @@ std::optional<TimeMs> removed_at(const ledger::StateReader& state, const Institu
   return is_removed ? std::optional(standing->since) : std::nullopt;
 }
 
-AccessList all_refused(const Services& services, const audit::Window& window) {
-  return accesses_of(services.chain, audit::all_denial_logs(services.state()), window.from,
-                     window.to);
-}
-
 bool is_hidden_row(const Services& services, const AccessRow& row) {
   return is_hidden_reader(services, row.record.record, row.originator.institution);
 }
 
 /// Refused accesses by this institution's members, and by others to its own records.
 AccessList refused_here(const Services& services, const audit::Window& window) {
-  AccessList out = all_refused(services, window);
+  AccessList out =
+      accesses_of(services.chain, audit::all_denial_logs(services.state()), window.from, window.to);
   std::erase_if(out.rows, [&](const AccessRow& row) {
     return row.originator.institution != services.self &&
            (!is_own_record(services, row.record.record) || is_hidden_row(services, row));
@@ -200,11 +199,15 @@ std::size_t of_others(const Services& services, const AccessList& list) {
   }));
 }
 
-/// Refused accesses to the record. No list has them by record, so they are selected from those of
-/// all institutions. This also finds refusals from before the chain knew the record's person.
-AccessList refused_accesses(const Services& services, const RecordId& record,
-                            const audit::Window& window) {
-  AccessList out = all_refused(services, window);
+/// Refused accesses to the record, also those from before the chain knew its person.
+Result<AccessList> refused_accesses(const ApiCall& call, const RecordId& record,
+                                    const audit::Window& window) {
+  const Services& services = call.services;
+  TRY(call.node.index.wait_for_records());
+  TRY(const auto refusals, refusals_of(services, {record}, window));
+  AccessList out =
+      accesses_of(services.chain, {}, window.from, window.to, kAccessEntriesMax, refusals);
+  out.missing = missing_refusals(services);
   std::erase_if(out.rows, [&](const AccessRow& row) { return row.record.record != record; });
   return out;
 }
@@ -222,10 +225,10 @@ Result<v1::AuditRecord::Out> list_record_accesses(ListRights& rights, const ApiC
                            .accesses = accesses_answer(services.state(), found),
                            .erasures = erasures_answer(services.state(), found),
                            .bases = legal_bases(services, found).rows};
-  const AccessList refused = refused_accesses(services, id, window);
+  const auto refused = refused_accesses(call, id, window);
   // Without a number, the refused accesses were not all read.
-  const bool is_whole = !refused.more_from && refused.missing == 0 && refused.unreadable == 0;
-  if (is_whole) out.refused = refused.rows.size();
+  if (refused && !refused->more_from && refused->missing == 0 && refused->unreadable == 0)
+    out.refused = refused->rows.size();
   const auto state = contracts::find_record(services.state(), id);
   const bool has_claim =
       state && state->subject && state->record_class == contracts::RecordClass::bill;
@@ -258,7 +261,7 @@ Result<v1::AuditDenials::Out> list_denials(ListRights& rights, const ApiCall& ca
   if (in.record) {
     TRY(const RecordId id, audit::find_record_id(services.state(), *in.record));
     TRY(rights.admit(call, log_of(LogKind::reads_of_record, id)));
-    found = refused_accesses(services, id, window);
+    TRY(found, refused_accesses(call, id, window));
     has_more_elsewhere =
         std::erase_if(found.rows, std::bind_front(is_hidden_row, std::cref(services))) > 0;
     out.record = id;

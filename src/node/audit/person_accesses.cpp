@@ -9,6 +9,7 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "contracts/operations.h"
+#include "node/audit/operation_index.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/corrected_reports.h"
@@ -63,34 +64,47 @@ class PersonRecords {
   std::set<InstitutionId> left_out;
   std::set<RecordId> inherited;
   std::set<RecordId> in_doubt;
-  std::map<RecordId, SubjectId> later_persons;  ///< as far as the chain shows them
 
   PersonRecords(const Services& services, const RecordsOfVisits& person)
       : services_(services), person_(person) {}
 
   Result<void> find() {
+    TRY(check_operation_index(services_));  // it finds the records that were only asked for
     TRY(add_own_corrections());
     for (const RecordId& id : person_.records) add(id, /*was_asked_for=*/false);
-    for (const InstitutionId& id : all_institutions(services_.state())) {
+    const std::vector<InstitutionId> all = all_institutions(services_.state());
+    for (const InstitutionId& id : all) {
       if (!person_.is_own_part || id == services_.self) TRY(add_unassigned(id));
-      // The list of a record has no refused accesses.
-      each_access(services_.chain, log_of(LogKind::denials_by_institution, id),
-                  [&](const AccessRow& row) { add(row.record.record, /*was_asked_for=*/true); });
     }
     TRY(add_own_reversals());
-    return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
-      if (!is_shown(one.record)) return;
-      if (person_.has(one.person)) bills.insert(one.record);
-      if (one.person) later_persons.emplace(one.record, *one.person);
-      // A hospital knows its corrections, unless it has lost rows.
-      if (one.person || bills.contains(one.record) || own_corrections_.contains(one.bill)) return;
-      if (was_accessed(services_.chain, one.record)) left_out.insert(one.hospital);
-    });
+    for (const auto* subjects : {&person_.visits, &person_.local, &person_.shared}) {
+      for (const SubjectId& subject : *subjects) TRY(add_corrected_to(subject));
+    }
+    for (const InstitutionId& id : all) TRY(add_unexplained(id));
+    return ok();
+  }
+
+  bool is_shown(const RecordId& id) const {
+    return !person_.is_own_part || is_own_record(services_, id);
   }
 
  private:
-  bool is_shown(const RecordId& id) const {
-    return !person_.is_own_part || is_own_record(services_, id);
+  Result<void> add_corrected_to(const SubjectId& subject) {
+    return find_corrected_to(services_, subject, [&](const CorrectedRecord& one) {
+      if (is_shown(one.record)) bills.insert(one.record);
+      return false;
+    });
+  }
+
+  /// One is enough to name the hospital. It knows its own corrections, unless it has lost rows.
+  Result<void> add_unexplained(const InstitutionId& hospital) {
+    return find_unexplained_corrections(services_, hospital, [&](const CorrectedRecord& one) {
+      if (!bills.contains(one.record) && !own_corrections_.contains(one.bill) &&
+          is_shown(one.record) && was_accessed(services_.chain, one.record)) {
+        left_out.insert(hospital);
+      }
+      return left_out.contains(hospital);
+    });
   }
 
   void add(const RecordId& id, bool was_asked_for) {
@@ -246,9 +260,9 @@ Result<PersonCorrection> correction_of_person(const Services& services,
     TRY(const bool is_moved, had_other_number(services, id, number));
     if (is_wrong || is_moved) return is_wrong ? to_other_person : from_other_person;
   }
-  const auto later = records.later_persons.find(id);
-  if (later == records.later_persons.end() || !record->subject) return none;
-  const bool is_own = person.has(later->second);
+  const auto later = later_person_of(services, id);
+  if (!later || !record->subject || !records.is_shown(id)) return none;
+  const bool is_own = person.has(later);
   if (is_own == person.has(record->subject)) return none;
   return is_own ? from_other_person : to_other_person;
 }
@@ -396,8 +410,12 @@ Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVi
   for (const ErasureEntry& one : out.accesses.erasures) known.insert({one.height, one.leaf});
   std::vector<LogId> all = out.lists;
   for (const RecordId& bill : records.bills) all.push_back(log_of(LogKind::reads_of_record, bill));
-  for (const LogId& log : audit::all_denial_logs(services.state())) all.push_back(log);
-  out.accesses = accesses_of(services.chain, all, window.from, window.to);
+  // The list of a record has no refused accesses.
+  TRY(const auto refusals,
+      refusals_of(services, {records.bills.begin(), records.bills.end()}, window));
+  out.accesses =
+      accesses_of(services.chain, all, window.from, window.to, kAccessEntriesMax, refusals);
+  out.accesses.missing += missing_refusals(services);
   std::set<RecordId> added;
   std::erase_if(out.accesses.rows, [&](const AccessRow& row) {
     if (known.contains(place_of(row))) return false;
@@ -406,7 +424,6 @@ Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVi
       added.insert(record);
       return false;
     }
-    // The lists of refusals are about all persons.
     const bool is_of_person = records.bills.contains(record);
     if (is_of_person) out.unproved.push_back(place_of(row));
     return !is_of_person;

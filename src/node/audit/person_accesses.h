@@ -5,7 +5,7 @@
 /// accesses to a bill that led to no claim. Only the institution that reported such a bill knows
 /// whose it is: its node adds these accesses, and tells an authority. Others name that institution.
 /// The same holds for a corrected report, if the chain does not show to whom. Refusals are
-/// found in the lists of all institutions, which name the record.
+/// found in the node's index, because the chain lists them only by the institution that asked.
 #pragma once
 
 #include <map>

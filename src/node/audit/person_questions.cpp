@@ -389,6 +389,7 @@ Result<v1::AuditInvoice::Out> find_invoice_reports(const ApiCall& call,
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body,
                              {{}, "invoice", code + "/" + number, reason}, purpose));
+  TRY(call.node.index.wait_for_records());
   TRY(v1::AuditInvoice::Out answer,
       search_invoice(services, {code, number, hospitals}, Height{after}, recorded.outcome.height));
   answer.recorded = audit::recorded_answer(recorded);

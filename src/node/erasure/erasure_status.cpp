@@ -11,6 +11,7 @@
 #include "node/claims/hospital/discharges/reported_stays.h"
 #include "node/erasure/erasable_records.h"
 #include "node/runtime/submit/submitter.h"
+#include "node/runtime/tables/destruction_tables.h"
 #include "node/runtime/tables/erasure_request_tables.h"
 
 namespace baolian::node {
@@ -21,7 +22,7 @@ using v1::ErasureGap;
 using v1::ErasureStep;
 
 constexpr std::uint32_t kSilentDaysMax = 40;
-constexpr std::size_t kRecordsOfLatePage = 100'000;
+constexpr std::size_t kRecordsOfLatePage = 10'000;
 constexpr std::size_t kPersonsOfLatePage = 200;
 
 /// `since`: from when the institution owes an answer.
@@ -229,20 +230,16 @@ Result<v1::AuditErasure::Out> list_late_erasures(const Services& services,
   v1::AuditErasure::Out out;
   if (!after) TRY(append_stopped_tasks(services, out.list));
   const bool sees_all = is_authority(services);
-  Bytes from = after ? contracts::keys::record(*after) : Bytes();
-  if (after) from.push_back(0);
-  const auto rows = services.state().scan(as_bytes("record/"), from, kRecordsOfLatePage);
-  for (const ledger::KeyValue& row : rows) {
-    TRY(const auto record, decode<contracts::RecordState>(row.value));
-    if (!record.is_erased() || (!sees_all && record.custodian != services.self)) continue;
-    const auto id = contracts::keys::last_id<RecordId>(row.key);
-    const CopiesOfErased found = copies_of_erased(services, id, record);
+  TRY(const auto erased, services.store.keys(kErasedRecords, after, kRecordsOfLatePage));
+  for (const RecordId& id : erased) {
+    const auto record = contracts::find_record(services.state(), id);
+    if (!record || !record->is_erased() || (!sees_all && record->custodian != services.self))
+      continue;
+    const CopiesOfErased found = copies_of_erased(services, id, *record);
     if (!found.has_whole_log) out.list.left_out = {ErasureGap::lost_blocks};
     if (found.is_late) append_erasure_row(services, {.record = id}, out.list);
   }
-  if (rows.size() == kRecordsOfLatePage) {
-    out.next = contracts::keys::last_id<RecordId>(rows.back().key);
-  }
+  if (erased.size() == kRecordsOfLatePage) out.next = erased.back();
   if (!sees_all) out.list.left_out.push_back(ErasureGap::other_custodians);
   return out;
 }

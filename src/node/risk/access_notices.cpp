@@ -19,7 +19,7 @@ bool owes_access_notices(const Flag& flag) {
 AccessNotices::AccessNotices(const Services& services, NotificationOutbox& notices)
     : services_(services),
       notices_(notices),
-      flags_(services.reconciler, {.name = "access_notices"},
+      flags_(services.reconciler, {.name = "access_notices", .resumes = true},
              std::bind_front(&AccessNotices::scan, this),
              std::bind_front(&AccessNotices::reconcile, this)) {
   services.flags.on_closed([this](const Flag& flag) {

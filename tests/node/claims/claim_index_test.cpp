@@ -2,6 +2,7 @@
 
 #include "node/audit/person_accesses.h"
 #include "node/hospital_node.h"
+#include "node/insurance/policies/policy_index.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_index.h"
@@ -156,14 +157,92 @@ TEST_CASE("the index has the claims whose report may have been corrected", "[nod
   file(1, ClaimPhase::void_);
   file(2, ClaimPhase::filed);
   node.index.open(Height{0});
-  CHECK(node.keys(kIrregularClaims) == std::vector{numbered<ClaimId>(1)});
+  const auto corrected = [&] {
+    std::size_t count = 0;
+    REQUIRE(find_unexplained_corrections(node.services(), node.rows.claim.reporter,
+                                         [&](const auto&) { return ++count == 0; }));
+    return count;
+  };
+  CHECK(corrected() == 1);
   file(2, ClaimPhase::withdrawn);
   contracts::ClaimWithdrawn event;
   event.claim = numbered<ClaimId>(2);
   index_records(node.services(), {static_cast<std::uint16_t>(event.kKind), encode(event)});
-  std::size_t corrected = 0;
-  REQUIRE(for_each_corrected_record(node.services(), [&](const auto&) { ++corrected; }));
-  CHECK(corrected == 2);
+  CHECK(corrected() == 2);
+
+  // A later report of the stay names the person.
+  contracts::EncounterState stay;
+  stay.care_subject = contracts::SubjectId{{}, numbered<Pseudonym>(5)};
+  node.write(contracts::keys::encounter(node.rows.claim.encounter), stay);
+  const contracts::Reported reported{
+      {}, node.rows.claim.encounter, node.rows.claim.reporter, 0, {}};
+  index_records(node.services(), {static_cast<std::uint16_t>(reported.kKind), encode(reported)});
+  CHECK(corrected() == 0);
+  std::set<RecordId> of_person;
+  REQUIRE(find_corrected_to(node.services(), *stay.care_subject, [&](const CorrectedRecord& one) {
+    of_person.insert(one.record);
+    return false;
+  }));
+  CHECK(of_person == std::set{numbered<RecordId>(1), numbered<RecordId>(2)});
+  CHECK(later_person_of(node.services(), numbered<RecordId>(1)) == stay.care_subject);
+}
+
+TEST_CASE("the index of policies agrees with reading all of them", "[node][index]") {
+  using contracts::PolicyPhase;
+  constexpr std::uint64_t kPolicies = 90;
+  Indexed node;
+  PolicyIndex index(node.services());
+  std::map<PolicyId, contracts::PolicyState> all;
+  const auto write = [&](std::uint64_t number, std::uint64_t kind) {
+    const auto id = contracts::id_cast<PolicyId>(crypto::digest(encode(number)));
+    contracts::PolicyState& policy = all[id] = {};
+    policy.subject.audience = node.self();
+    policy.product = numbered<ProductId>(1 + number % 3);
+    policy.enrolled_at = TimeMs{1'000 + number / 10};
+    policy.phase = kind % 4 == 0 ? PolicyPhase::pending : PolicyPhase::active;
+    policy.life.ended_at = TimeMs{kind % 4 == 1 ? 5U : 0U};
+    policy.consent.to = node.clock() + (kind % 5 == 0 ? 0 : 86'400'000);
+    if (kind % 7 > 2) {
+      policy.consent.attestation = contracts::Attestation::attestor;
+      policy.consent.attested_at = TimeMs{2'000};
+    }
+    node.write(contracts::keys::policy(id), policy);
+    index.update(std::array{id, id});
+  };
+  for (std::uint64_t i = 0; i < kPolicies; ++i) write(i, i);
+  for (std::uint64_t i = 0; i < kPolicies; i += 2) write(i, 3 * i + 1);
+
+  const ProductId product = GENERATE(ProductId{}, numbered<ProductId>(2));
+  const auto phase = GENERATE(values<std::optional<PolicyPhase>>(
+      {std::nullopt, kEndedEarly, PolicyPhase::pending, PolicyPhase::lapsed}));
+  std::vector<PolicyId> wanted;
+  std::set<PolicyId> open;
+  std::map<std::string, std::uint64_t> states;
+  for (const auto& [id, policy] : all) {
+    if ((product.is_zero() || policy.product == product) &&
+        (!phase || listed_phase(policy) == phase))
+      wanted.push_back(id);
+    const bool is_over = policy.consent.to <= node.clock();
+    const bool is_attested = policy.consent.attested_at != TimeMs{};
+    if (!is_over && !is_attested) open.insert(id);
+    if (policy.product == numbered<ProductId>(2))
+      ++states[is_over ? "consent_over" : is_attested ? "confirmed" : "not_asked"];
+  }
+  std::vector<PolicyId> listed;
+  for (auto page = index.list(product, phase, {}, 7).value(); !page.empty();
+       page = index.list(product, phase, page.back(), 7).value())
+    listed.append_range(page);
+  CHECK(listed == wanted);
+  node.move_clock(1);
+  std::set<PolicyId> unconfirmed;
+  for (auto page = index.unconfirmed({}, 7).value(); !page.empty();
+       page = index.unconfirmed(page.back(), 7).value())
+    unconfirmed.insert_range(page);
+  CHECK(unconfirmed == open);
+  std::map<std::string, std::uint64_t> counted;
+  for (const auto& [id, count] : index.counts(numbered<ProductId>(2), {}, SIZE_MAX).value())
+    counted[count.facts.consent_state(node.clock())] += count.policies;
+  CHECK(counted == states);
 }
 
 }  // namespace

@@ -166,5 +166,46 @@ TEST_CASE("a worker does not inherit a low priority", "[reconciler]") {
   CHECK(niceness == ::getpriority(PRIO_PROCESS, 0));
 }
 
+TEST_CASE("a controller that resumes gets its waiting keys in place of a scan", "[reconciler]") {
+  struct Resuming {
+    int scans = 0;
+    int rounds = 0;
+    std::vector<Hash> attempted;
+    Reconciler reconciler{[] { return TimeMs{1'000}; }};
+    Controller<Hash> controller{reconciler,
+                                {.name = "ids", .resumes = true},
+                                [this](const auto&) {
+                                  ++scans;
+                                  return KeyPage<Hash>();
+                                },
+                                [this](const Hash& key) {
+                                  attempted.push_back(key);
+                                  return Next::done();
+                                }};
+    Task task{reconciler, {.name = "round", .resumes = true}, [this] {
+                ++rounds;
+                return Next::done();
+              }};
+  };
+  const bool has_scanned = GENERATE(false, true);
+  const bool is_task_owed = GENERATE(false, true);
+  const Hash key = Hash::from(Bytes(Hash::kSize, 7));
+  Resuming first;
+  if (has_scanned) first.reconciler.run_due();
+  CHECK(first.controller.is_idle() == has_scanned);
+  first.controller.enqueue_at(key, TimeMs{5'000});
+  if (is_task_owed) first.task.wake();
+  Resuming second;
+  second.reconciler.resume(first.reconciler.waiting_keys());
+  CHECK_FALSE(second.controller.is_idle());
+  second.reconciler.run_due();
+  CHECK(second.attempted == std::vector{key});
+  CHECK(second.scans == (has_scanned ? 0 : 1));
+  CHECK((second.rounds > 0) == (is_task_owed || !has_scanned));
+  second.reconciler.rescan_all();
+  second.reconciler.run_due();
+  CHECK(second.scans == (has_scanned ? 1 : 2));
+}
+
 }  // namespace
 }  // namespace baolian::node

@@ -62,25 +62,8 @@ Result<json> sum_enrolment(const Context& context, const EnrolmentPeriod& period
   TRY(ApiClient client, context.connect());
   const std::string target = "/v1/products/" + period.product + "/enrolment?from=" + period.from +
                              (period.to.empty() ? "" : "&to=" + period.to);
-  std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> days;
-  std::map<std::string, std::uint64_t> open;
-  std::string after;
-  do {
-    TRY(const json page,
-        client.request_json("GET", target + (after.empty() ? "" : "&after=" + after)));
-    for (const json& row : page["days"]) {
-      auto& [enrolled, confirmed] = days[text_at(row, "day")];
-      enrolled += number_at(row, "enrolled");
-      confirmed += number_at(row, "confirmed");
-    }
-    for (const json& row : page["open"]) open[text_at(row, "reason")] += number_at(row, "count");
-    after = exact_text_at(page, "next");
-  } while (!after.empty());
-  json out = {{"days", json::array()}, {"open", json::array()}};
-  for (const auto& [day, sums] : days) {
-    out["days"].push_back({{"day", day}, {"enrolled", sums.first}, {"confirmed", sums.second}});
-  }
-  for (const auto& [why, count] : open) out["open"].push_back({{"reason", why}, {"count", count}});
+  TRY(json out, client.request_json("GET", target));
+  out.erase("next");
   return out;
 }
 

@@ -14,8 +14,8 @@
 namespace baolian::node {
 namespace {
 
-/// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
-constexpr Height kIndexVersion{9};
+/// Raise it when index_keys() changes, or an index that the node builds with this one.
+constexpr Height kIndexVersion{10};
 constexpr auto kLagMax = std::chrono::seconds(2);
 
 void add_letter_keys(const claims::ClaimRows& rows, std::set<Bytes>& out) {
@@ -101,7 +101,7 @@ void ClaimIndex::update(const claims::ClaimRows& rows,
   services_.store.commit_later(std::move(changes));
 }
 
-void ClaimIndex::open(Height cursor) {
+std::optional<Height> ClaimIndex::open(Height cursor) {
   const auto stored = services_.store.get(kIndexedUpTo, kIndexVersion);
   // The events before a snapshot and those of pruned blocks may not be here.
   const ledger::Chain& chain = services_.chain;
@@ -115,6 +115,7 @@ void ClaimIndex::open(Height cursor) {
   }
   is_complete_ = is_complete;
   progress_.notify();
+  return is_complete ? std::nullopt : std::optional(needed);
 }
 
 bool ClaimIndex::is_complete() const { return is_complete_; }

@@ -44,8 +44,9 @@ class ClaimIndex {
   void update(const claims::ClaimRows& rows, const std::vector<claims::Step>& steps) const;
 
   /// `cursor`: the events after this block will be read. If the stored rows do not reach it, the
-  /// index is not complete before complete() is called.
-  void open(Height cursor);
+  /// index is not complete before complete() is called. Returns the last block whose events the
+  /// indexes may lack then.
+  std::optional<Height> open(Height cursor);
   bool is_complete() const;
   /// update() was called for each claim since open().
   void complete();

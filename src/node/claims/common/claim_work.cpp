@@ -47,7 +47,7 @@ ClaimWork::ClaimWork(Reconciler& reconciler, ReadySince ready_since)
     : reconciler_(reconciler),
       ready_since_(std::move(ready_since)),
       claims_(
-          reconciler, {.name = "claims", .concurrency = kEventLoop},
+          reconciler, {.name = "claims", .concurrency = kEventLoop, .resumes = true},
           [this](const auto&) {
             handlers_.scan();
             return KeyPage<ClaimId>();

@@ -42,7 +42,7 @@ class ClaimWork {
 
   /// Both run on the event loop.
   struct Handlers {
-    std::function<void()> scan;                   ///< enqueues the claims with open steps
+    std::function<void()> scan;                   ///< begins a round over all claims
     std::function<void(const ClaimId&)> advance;  ///< calls plan(), and performs its steps
   };
   /// Requires: the node has not started.

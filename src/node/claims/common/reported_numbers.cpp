@@ -12,6 +12,7 @@
 #include "node/claims/common/tag_scope.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tables/operation_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -190,21 +191,22 @@ std::vector<InvoiceTag> local_invoice_tags(const Services& services, const Insti
   return out;
 }
 
-std::vector<InvoiceTag> reported_local_invoices(const Services& services,
-                                                const std::vector<InstitutionId>& hospitals,
-                                                std::string_view number) {
-  const std::optional<InvoiceTag> first = reported_invoice(services, "", number);
+Result<std::set<InvoiceTag>> possible_local_invoices(const Services& services,
+                                                     const std::vector<InstitutionId>& hospitals,
+                                                     std::string_view number) {
   std::set<InvoiceTag> out;
-  ledger::for_each_row(services.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
-    const auto stay = decode<contracts::EncounterState>(row.value);
-    if (!stay || std::ranges::count(hospitals, stay->reporter) == 0) return;
-    const auto id = keys::last_id<EncounterId>(row.key);
-    const auto tags = local_invoice_tags(services, stay->reporter, number, id);
-    for (const InvoiceTag& tag : stay->invoices) {
-      if (tag == first || std::ranges::count(tags, tag) > 0) out.insert(tag);
-    }
-  });
-  return {out.begin(), out.end()};
+  for (const InstitutionId& hospital : hospitals) {
+    out.insert_range(local_invoice_tags(services, hospital, number, {}));
+    const std::pair first{hospital, std::pair<EncounterId, InvoiceTag>()};
+    TRY(services.store.find_key(kInvoicesOfHospitals, first, [&](const auto& key) {
+      if (key.first != hospital) return true;
+      const auto& [stay, tag] = key.second;
+      if (std::ranges::contains(further_invoice_tags(services, hospital, number, stay), tag))
+        out.insert(tag);
+      return false;
+    }));
+  }
+  return out;
 }
 
 bool is_stay_reported(const Services& services, const EncounterTag& tag) {

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -60,10 +61,11 @@ std::optional<InvoiceTag> reported_invoice(const Services& services, std::string
 /// The tags that an invoice with this number and no code can have in a report of this stay.
 std::vector<InvoiceTag> local_invoice_tags(const Services& services, const InstitutionId& hospital,
                                            std::string_view number, const EncounterId& stay);
-/// The tags of all reported invoices with this number and no code, of these hospitals.
-/// Without a code, several stays can have different invoices of one number.
-std::vector<InvoiceTag> reported_local_invoices(const Services& services,
-                                                const std::vector<InstitutionId>& hospitals,
-                                                std::string_view number);
+/// The tags under which these hospitals may have reported an invoice with this number and no code.
+/// Without a code, several stays can have different invoices of one number. The tag of a further
+/// one depends on its stay, so this computes a tag for each stay of the hospitals.
+Result<std::set<InvoiceTag>> possible_local_invoices(const Services& services,
+                                                     const std::vector<InstitutionId>& hospitals,
+                                                     std::string_view number);
 
 }  // namespace baolian::node

@@ -18,8 +18,7 @@ struct CountEnrolment {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/products/*/enrolment",
-      /// A page reads up to 100,000 policies: add the counts of all pages. `open` counts the
-      /// consents without effect, by reason.
+      /// `open` counts the consents without effect, by reason. Without `limit` there is one page.
       .summary = "How many persons were enrolled each day, and why consents have no effect.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,
@@ -30,12 +29,12 @@ struct CountEnrolment {
       (std::optional<std::string>, from, "the first day of enrolment that counts"),
       (std::optional<std::string>, to, "the last one"),
       (std::optional<std::uint64_t>, limit,
-       "policies that a page reads; default and at most 100,000", .is_positive = true),
-      (PolicyId, after, "`next` of the page before"));
+       "groups of like policies that a page counts", .is_positive = true),
+      (Hash, after, "`next` of the page before"));
   RECORD(Out,
       (std::vector<EnrolmentDay>, days, "ascending"),
       (std::vector<OpenConsents>, open, "consents without effect"),
-      (std::optional<PolicyId>, next, "for `after`; add the counts of all pages"));
+      (std::optional<Hash>, next, "for `after`; add the counts of all pages"));
 };
 
 }  // namespace baolian::node::v1

@@ -7,10 +7,13 @@
 #include "contracts/state.h"
 #include "core/clock.h"
 #include "crypto/base64.h"
+#include "node/claims/common/claim_index.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/number_addition.h"
 #include "node/insurance/policies/policies_api.h"
+#include "node/insurance/policies/policy_consents.h"
+#include "node/insurance/policies/policy_index.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/consents/api_attestation.h"
@@ -26,49 +29,6 @@ using contracts::PoliciesEnrol;
 namespace {
 
 constexpr std::size_t kPoliciesOfCall = 1'000;
-/// Bounds the time of one request, also if few of a city's consents are open.
-constexpr std::size_t kFormsOfCall = 20'000;
-
-/// Policies whose consents have no effect yet, with their forms.
-class OpenPolicies {
- public:
-  OpenPolicies(const Services& services, std::map<std::string, std::string> codes)
-      : services_(services), codes_(std::move(codes)) {}
-
-  /// Adds the policies of one enrolment; only those in `wanted`, if it is given.
-  void take(const KeptForms& kept, const std::set<PolicyId>* wanted) {
-    for (const KeptForm& form : kept.forms) {
-      if (!form.form.consent.is_zero() || form.form.person.empty()) continue;
-      PolicyId id;
-      for (const auto& subject :
-           services_.pseudonyms.known(form.form.person).lasting(services_.self)) {
-        id = contracts::policy_id(subject, commitment_of(form));
-        if (contracts::find_policy(services_.state(), id)) break;
-      }
-      if (wanted != nullptr && !wanted->contains(id)) continue;
-      const auto policy = contracts::find_policy(services_.state(), id);
-      if (!policy) continue;
-      found_.insert(id);
-      const auto& consent = policy->consent;
-      const bool is_open = consent.attestation == contracts::Attestation::grantee_attested &&
-                           consent.revoked_at.value == 0 && consent.to > services_.clock();
-      if (wanted == nullptr &&
-          (!is_open || has_confirmed_consent(services_, id, /*for_all_stays=*/true)))
-        continue;
-      const auto code = codes_.find(vault::normalize_person_id(form.form.person));
-      forms.forms.push_back({contracts::enrolment_consent(id), form,
-                             code == codes_.end() ? std::string() : code->second});
-    }
-  }
-  bool has_found(const PolicyId& id) const { return found_.contains(id); }
-
-  ShownForms forms;
-
- private:
-  const Services& services_;
-  const std::map<std::string, std::string> codes_;
-  std::set<PolicyId> found_;
-};
 
 /// By normalized person id.
 Result<std::map<std::string, std::string>> read_codes_of_persons(
@@ -98,70 +58,60 @@ Result<std::set<PolicyId>> read_policies(const std::vector<std::string>& list) {
   return out;
 }
 
-/// Finds the forms of the named policies.
-Result<void> find_named(const Services& services, const std::set<PolicyId>& wanted,
-                        OpenPolicies& open) {
+Result<ShownForms> forms_of_named(const Services& services, const std::set<PolicyId>& wanted) {
   for (const PolicyId& id : wanted) {
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy || policy->insurer() != services.self) {
       return fail(Errc::not_found, "this institution has no policy " + id.hex());
     }
-    if (open.has_found(id)) continue;  // enrolled together with an earlier one
-    if (const auto kept = services.forms.find_operation(policy->consent.evidence)) {
-      open.take(*kept, &wanted);
-    }
-    if (!open.has_found(id)) return fail(Errc::not_found, "the form of a policy is not kept here");
   }
-  return ok();
+  ShownForms out = api::forms_of_policies(services, {wanted.begin(), wanted.end()});
+  if (out.forms.size() == wanted.size()) return out;
+  return fail(Errc::not_found, "the form of a policy is not kept here");
 }
 
-/// Adds the next policies in the order of their forms. Returns where to go on, or an empty string
-/// at the end.
-Result<std::string> find_next(const Services& services, const std::string& after,
-                              OpenPolicies& open) {
-  std::optional<Commitment> last;
+/// The forms of the next policies whose consents have no effect yet.
+Result<ShownForms> next_open_forms(const ApiCall& call, const std::string& after,
+                                   std::optional<std::string>& next) {
+  const Services& services = call.services;
+  std::optional<PolicyId> last;
   if (!after.empty()) {
-    TRY(last, api::id_from<Commitment>(after, "'after'"));
+    TRY(last, api::id_from<PolicyId>(after, "'after'"));
   }
-  for (std::size_t looked_at = 0; looked_at < kFormsOfCall;) {
-    TRY(const auto next, services.forms.after(last, 1));
-    if (next.empty()) return std::string();
-    const KeptForms& kept = next.front().value;
-    const std::size_t before = open.forms.forms.size();
-    if (before > 0 && before + kept.forms.size() > kPoliciesOfCall) break;
-    open.take(kept, nullptr);
-    looked_at += kept.forms.size();
-    last = next.front().key;
-  }
-  return last->hex();
+  TRY(call.node.index.wait());
+  TRY(std::vector<PolicyId> page, call.node.policies.unconfirmed(last, kPoliciesOfCall));
+  if (page.size() == kPoliciesOfCall) next = page.back().hex();
+  std::erase_if(page, [&](const PolicyId& id) {
+    const auto policy = contracts::find_policy(services.state(), id);
+    return !policy || policy->consent.attested_at != TimeMs{} ||
+           policy->consent.revoked_at != TimeMs{} ||
+           has_confirmed_consent(services, id, /*for_all_stays=*/true);
+  });
+  return api::forms_of_policies(services, page);
 }
 
 /// How long an officer's signature is valid: the file must travel to the bureau and back.
 constexpr std::uint64_t kOfficerSignatureMs = 7ULL * 24 * 3600 * 1000;
 
-Result<v1::ConfirmPolicies::Out> confirm_policies(AttestationClient& client, const ApiCall& call,
+Result<v1::ConfirmPolicies::Out> confirm_policies(const ApiCall& call,
                                                   const v1::ConfirmPolicies::In& in) {
   const Services& services = call.services;
   TRY(const std::set<PolicyId> wanted, read_policies(in.policies));
-  TRY(auto codes, read_codes_of_persons(services, in));
-  OpenPolicies open(services, std::move(codes));
+  TRY(const auto codes, read_codes_of_persons(services, in));
   v1::ConfirmPolicies::Out out;
-  if (wanted.empty()) {
-    TRY(const std::string next, find_next(services, in.after, open));
-    if (!next.empty()) out.next = next;
-  } else {
-    TRY(find_named(services, wanted, open));
+  TRY(ShownForms open, wanted.empty() ? next_open_forms(call, in.after, out.next)
+                                      : forms_of_named(services, wanted));
+  if (open.forms.empty()) return out;
+  for (ShownForm& one : open.forms) {
+    const auto code = codes.find(vault::normalize_person_id(one.kept.form.person));
+    if (code != codes.end()) one.code = code->second;
   }
-  if (!open.forms.forms.empty()) {
-    // A refusal of the evaluators must not look like a silent attestor. Their answers are kept for
-    // the next step.
-    TRY(encode_for_attestor(services, open.forms, std::nullopt));
-    const auto states = client.confirm(open.forms, services.chain.certified_height());
-    for (std::size_t i = 0; i < states.size(); ++i) {
-      if (states[i] == AttestationState::confirmed) ++out.confirmed;
-      out.lines.push_back(api::note_state(
-          services, contracts::enrolled_policy(open.forms.forms[i].consent), states[i]));
-    }
+  // A refusal of the evaluators must not look like a silent attestor. Their answers are kept for
+  // the next step.
+  TRY(encode_for_attestor(services, open, std::nullopt));
+  out.lines = api::confirm_consents(call, open).lines;
+  for (const v1::AttestedPolicy& line : out.lines) {
+    if (line.state == enum_name(AttestationState::confirmed)) ++out.confirmed;
   }
   return out;
 }
@@ -232,12 +182,12 @@ Result<v1::SendPastCover::Out> send_past_cover(AttestationClient& client, const 
   written->content = as_listed(written->content);
   const auto states = client.confirm_sealed(std::move(forms_bytes), written->outcome.height);
   const std::size_t count = written->content.lines.size();
+  out.ids = api::enrolled_ids(written->content);
   out.states =
-      api::note_states(services, written->content,
+      api::note_states(call, out.ids.policies,
                        states && states->size() == count
                            ? *states
                            : std::vector<AttestationState>(count, AttestationState::not_answered));
-  out.ids = api::enrolled_ids(written->content);
   return out;
 }
 
@@ -261,7 +211,7 @@ Result<v1::PreparePastCover::Out> prepare_past_cover(const ApiCall& call,
 
 std::vector<ApiRoute> AttestationApi::enrolment_routes() {
   return {
-      v1::route<v1::ConfirmPolicies>(std::bind_front(confirm_policies, std::ref(client_))),
+      v1::route<v1::ConfirmPolicies>(confirm_policies),
       v1::route<v1::PreparePastCover>(prepare_past_cover),
       v1::route<v1::AddNumber>(add_number),
       v1::route<v1::CheckPastCover>(std::bind_front(check_past_cover, std::ref(client_))),

@@ -9,6 +9,7 @@
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/life_routes.h"
+#include "node/insurance/policies/policy_consents.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/person_policies.h"
@@ -141,8 +142,7 @@ Result<void> confirm_successor(const ApiCall& call, const ChosenPolicy& policy,
   TRY(const KeptForm form, call.services.forms.find(policy.state.consent.evidence));
   ShownForms open;
   open.forms.push_back({contracts::enrolment_consent(policy.id), form, code});
-  const auto states = call.node.attestation.confirm(open, call.services.chain.certified_height());
-  if (!states.empty()) api::note_state(call.services, policy.id, states.front());
+  api::confirm_consents(call, open);
   return ok();
 }
 

@@ -22,6 +22,7 @@
 #include "node/claims/insurer/cases/payout_checks.h"
 #include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/families.h"
+#include "node/insurance/policies/policy_consents.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/consents/consent_request.h"
@@ -382,7 +383,7 @@ v1::Enrol::Out confirm_enrolled(const ApiCall& call,
   }
   if (forms != nullptr) {
     const v1::Attestations states =
-        note_states(call.services, content,
+        note_states(call, out.ids.policies,
                     call.node.attestation.confirm(shown_enrolment(content, *forms, codes),
                                                   written.outcome.height));
     out.lines = states.lines;
@@ -394,28 +395,15 @@ v1::Enrol::Out confirm_enrolled(const ApiCall& call,
 /// An import that stopped after the enrolment left consents about which no attestor has answered.
 void confirm_unanswered(const ApiCall& call, const std::vector<PolicyId>& policies) {
   const Services& services = call.services;
-  std::map<Commitment, KeptForm> forms;
-  ShownForms open;
+  std::vector<PolicyId> open;
   for (const PolicyId& id : policies) {
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy || policy->consent.attested_at != TimeMs{}) continue;
     const std::string answer =
         or_throw(services.store.get(kAttestorAnswers, id)).value_or("not_answered");
-    if (answer != "not_answered" && answer != "not_written") continue;
-    const Commitment& evidence = policy->consent.evidence;
-    if (!forms.contains(evidence)) {
-      const auto kept = services.forms.find_operation(evidence);
-      if (!kept) continue;
-      forms.clear();
-      for (const KeptForm& form : kept->forms) forms.emplace(commitment_of(form), form);
-    }
-    open.forms.push_back({contracts::enrolment_consent(id), forms.at(evidence), ""});
+    if (answer == "not_answered" || answer == "not_written") open.push_back(id);
   }
-  if (open.forms.empty()) return;
-  const auto states = call.node.attestation.confirm(open, services.chain.certified_height());
-  for (std::size_t i = 0; i < states.size() && i < open.forms.size(); ++i) {
-    note_state(services, contracts::enrolled_policy(open.forms[i].consent), states[i]);
-  }
+  confirm_consents(call, forms_of_policies(services, open));
 }
 
 Result<v1::Enrol::Out> enrol_persons(const ApiCall& call, const v1::Enrol::In& asked) {

@@ -11,6 +11,7 @@
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/policies_api.h"
+#include "node/insurance/policies/policy_index.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_answer.h"
@@ -20,9 +21,6 @@
 
 namespace baolian::node {
 namespace {
-
-/// Bounds the time of one request. A city's product has millions of policies.
-constexpr std::size_t kPoliciesLookedAt = 20'000;
 
 /// Describes policies, without a person's number. Reads each product once.
 class PolicyRows {
@@ -82,58 +80,45 @@ class PolicyRows {
   std::map<std::pair<ProductId, std::uint32_t>, std::vector<contracts::ProductClass>> classes_;
 };
 
-using VisitPolicy = std::function<bool(const PolicyId&, const contracts::PolicyState*)>;
-
-/// Visits the policies after `after`, of one holder or of all, until `visit` returns true. The
-/// state is null for an enrolment that never reached the chain.
-Result<void> visit_policies(const Services& services, const std::string& holder,
-                            const PolicyId& after, const VisitPolicy& visit) {
-  if (!holder.empty()) {
-    const Salt key = api::holder_key(services, holder);
-    return services.store.find_key(kPoliciesOfHolders, std::pair(key, after), [&](const auto& one) {
-      if (one.first != key) return true;
-      const auto policy = contracts::find_policy(services.state(), one.second);
-      return visit(one.second, policy ? &*policy : nullptr);
-    });
-  }
-  for (Bytes from = contracts::keys::policy(after);;) {
-    from.push_back(0);
-    const auto rows = services.state().scan(as_bytes("policy/"), from, api::kPageMax);
-    for (const ledger::KeyValue& row : rows) {
-      TRY(const auto policy, decode<contracts::PolicyState>(row.value));
-      if (visit(contracts::keys::last_id<PolicyId>(row.key), &policy)) return ok();
-    }
-    if (rows.size() < api::kPageMax) return ok();
-    from = rows.back().key;
-  }
-}
-
 Result<v1::ListPolicies::Out> list_policies(const ApiCall& call, const v1::ListPolicies::In& in) {
-  if (!api::is_own_kind(call.services, ledger::InstitutionKind::insurer)) {
+  const Services& services = call.services;
+  if (!api::is_own_kind(services, ledger::InstitutionKind::insurer)) {
     return fail(Errc::not_authorized, "only an insurer has policies");
   }
-  const std::string& state = in.state;
-  if (!state.empty() && state != "ended" && !enum_from_name<contracts::PolicyPhase>(state)) {
+  const auto phase =
+      in.state == "ended" ? kEndedEarly : enum_from_name<contracts::PolicyPhase>(in.state);
+  if (!in.state.empty() && !phase) {
     return api::bad_body(
         "'state' must be one of active, pending, ended, lapsed, refund_due, refunded");
   }
   TRY(const ProductId product, v1::id_or_zeros<ProductId>(in.product, "product"));
+  const PolicyId after = in.after.value_or(PolicyId());
+  const std::size_t limit = std::clamp<std::uint64_t>(in.limit, 1, api::kPageMax);
   PolicyRows rows(call);
   v1::ListPolicies::Out out;
-  std::vector<v1::PolicyRow>& page = out.policies;
-  std::size_t looked_at = 0;
-  const auto visit = [&](const PolicyId& id, const contracts::PolicyState* policy) {
-    if (policy != nullptr && policy->insurer() == call.services.self &&
+  // An enrolment may never have reached the chain, and the state may be newer than the index.
+  const auto add = [&](const PolicyId& id) {
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (policy && policy->insurer() == services.self &&
         (product.is_zero() || policy->product == product) &&
-        (state.empty() || shown_policy_state(*policy) == state)) {
-      page.push_back(rows.row(id, *policy));
+        (!phase || listed_phase(*policy) == phase)) {
+      out.policies.push_back(rows.row(id, *policy));
     }
-    const bool is_full = page.size() >= std::min<std::uint64_t>(in.limit, api::kPageMax) ||
-                         ++looked_at == kPoliciesLookedAt;
-    if (is_full) out.next = id;
-    return is_full;
   };
-  TRY(visit_policies(call.services, in.holder, in.after.value_or(PolicyId()), visit));
+  if (in.holder.empty()) {
+    TRY(call.node.index.wait());
+    TRY(const std::vector<PolicyId> page, call.node.policies.list(product, phase, after, limit));
+    std::ranges::for_each(page, add);
+    if (page.size() == limit) out.next = page.back();
+    return out;
+  }
+  const Salt holder = api::holder_key(services, in.holder);
+  TRY(services.store.find_key(kPoliciesOfHolders, std::pair(holder, after), [&](const auto& key) {
+    if (key.first != holder) return true;
+    add(key.second);
+    if (out.policies.size() == limit) out.next = key.second;
+    return out.next.has_value();
+  }));
   return out;
 }
 
@@ -234,9 +219,7 @@ Result<v1::ShowPolicy::Out> show_policy(const ApiCall& call, const v1::ShowPolic
 }  // namespace
 
 std::string_view shown_policy_state(const contracts::PolicyState& policy) {
-  const bool has_ended =
-      policy.phase == contracts::PolicyPhase::active && policy.life.ended_at != TimeMs{};
-  return has_ended ? "ended" : enum_name(policy.phase);
+  return listed_phase(policy) == kEndedEarly ? "ended" : enum_name(policy.phase);
 }
 
 std::vector<ApiRoute> policy_list_routes() {

@@ -87,8 +87,7 @@ struct ListPolicies {
   static constexpr Route kRoute{
       .method = "GET",
       .path = "/v1/policies",
-      /// `limit` is 100 by default. A page reads up to 20,000 policies, so it can be empty before
-      /// the end.
+      /// `limit` is 100 by default. Only `next` tells whether more follow.
       .summary = "The policies of this insurer, without their persons.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,

@@ -63,7 +63,7 @@ PremiumCollector::PremiumCollector(const Services& services, const PublicContent
           services.reconciler, {.name = "premium_requests", .backoff = kErrandPauses},
           [this](const auto&) { return scan(); },
           std::bind_front(&PremiumCollector::reconcile, this)),
-      pending_(services.reconciler, {.name = "pending_policies"},
+      pending_(services.reconciler, {.name = "pending_policies", .resumes = true},
                [this] { return find_pending(); }) {}
 
 void PremiumCollector::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf,

@@ -1,8 +1,8 @@
 /// An insurer's side: takes its policies to the bureaus until one has debited or refused the
 /// premium, or has informed the person of an early end.
 ///
-/// Persistence: a row for each operation that enrolled or ended policies. After each start, pending
-/// policies that are in no row get rows with the height 0.
+/// Persistence: a row for each operation that enrolled or ended policies. A round gives rows with
+/// the height 0 to pending policies that are in no row.
 #pragma once
 
 #include <map>

@@ -54,7 +54,7 @@ PremiumService::PremiumService(const Services& services, const PublicContents& c
       accounts_(accounts_of_program(services, services.reconciler.stopping())),
       settlement_(services.reconciler, {.name = "premium_settlement", .backoff = kSettlementPauses},
                   [this] { return settle_open(); }),
-      refunds_(services.reconciler, {.name = "premium_refunds"},
+      refunds_(services.reconciler, {.name = "premium_refunds", .resumes = true},
                [this] { return find_refunds(); }) {
   services.peers.serve(kPremiumCall, std::bind_front(&PremiumService::serve, this));
 }

@@ -2,8 +2,8 @@
 /// persons of an early end.
 ///
 /// Invariant: a policy is in kOpenDebits from before its debit until the chain and the account
-/// agree. So after any crash the money is either on the chain or goes back. After each start the
-/// node also looks for refunds that the chain has as due.
+/// agree. So after any crash the money is either on the chain or goes back. A round also
+/// looks for refunds that the chain has as due.
 #pragma once
 
 #include <atomic>

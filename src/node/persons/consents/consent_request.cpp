@@ -222,17 +222,6 @@ bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& co
                              [&](const auto& line) { return line.from_day < today; });
 }
 
-v1::AttestedPolicy note_state(const Services& services, const PolicyId& policy,
-                              AttestationState state) {
-  v1::AttestedPolicy out{.policy = policy, .state = std::string(enum_name(state))};
-  if (state == AttestationState::confirmed) return out;
-  out.reason = std::string(attestation_sentence(state));
-  Changes reason;
-  reason.put(kAttestorAnswers, policy, std::string(enum_name(state)));
-  services.store.commit_later(std::move(reason));
-  return out;
-}
-
 v1::EnrolledIds enrolled_ids(const contracts::PoliciesEnrol& content) {
   v1::EnrolledIds out;
   for (const auto& line : content.lines) {
@@ -240,17 +229,6 @@ v1::EnrolledIds enrolled_ids(const contracts::PoliciesEnrol& content) {
     out.policies.push_back(policy);
     out.consents.push_back(contracts::enrolment_consent(policy));
   }
-  return out;
-}
-
-v1::Attestations note_states(const Services& services, const contracts::PoliciesEnrol& content,
-                             const std::vector<AttestationState>& states) {
-  v1::Attestations out;
-  for (std::size_t i = 0; i < states.size() && i < content.lines.size(); ++i) {
-    out.lines.push_back(note_state(services, contracts::policy_id(content.lines[i]), states[i]));
-  }
-  const auto is_confirmed = [](auto state) { return state == AttestationState::confirmed; };
-  out.attested = states.size() == content.lines.size() && std::ranges::all_of(states, is_confirmed);
   return out;
 }
 

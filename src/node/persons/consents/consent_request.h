@@ -15,8 +15,6 @@
 #include "node/runtime/store/consent_forms.h"
 
 namespace baolian::node::v1 {
-struct AttestedPolicy;
-struct Attestations;
 struct EnrolledIds;
 }  // namespace baolian::node::v1
 
@@ -99,11 +97,5 @@ ShownForms shown_enrolment(const contracts::PoliciesEnrol& content, const KeptFo
 bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& content);
 
 v1::EnrolledIds enrolled_ids(const contracts::PoliciesEnrol& content);
-/// Calls note_state() for each policy.
-v1::Attestations note_states(const Services& services, const contracts::PoliciesEnrol& content,
-                             const std::vector<AttestationState>& states);
-/// Also keeps the reason of a refusal, for the overview of a product's enrolment.
-v1::AttestedPolicy note_state(const Services& services, const PolicyId& policy,
-                              AttestationState state);
 
 }  // namespace baolian::node::api

@@ -11,6 +11,15 @@ namespace baolian::node {
 
 namespace {
 
+/// Claims that are irregular or of a reversed stay.
+constexpr Table<std::pair<EncounterId, ClaimId>, Mark> kIrregularClaims{289, "irregular_claims",
+                                                                        TableClass::index};
+/// Those of them that are corrected: by key_of_person() of the new report, or by the hospital.
+constexpr Table<std::pair<Salt, ClaimId>, Mark> kCorrectionsOfPersons{290, "corrections_of_persons",
+                                                                      TableClass::index};
+constexpr Table<std::pair<InstitutionId, ClaimId>, Mark> kUnexplainedCorrections{
+    291, "unexplained_corrections", TableClass::index};
+
 /// What a correction means for the records of this claim; nullopt: there was none.
 std::optional<CorrectedRecord> correction_of(const ledger::StateReader& state,
                                              const contracts::ClaimState& claim) {
@@ -28,24 +37,78 @@ std::optional<CorrectedRecord> correction_of(const ledger::StateReader& state,
   return out.is_replaced ? std::optional(out) : std::nullopt;
 }
 
+/// The same, and a reversal counts. A hospital knows why it reversed its own stay.
+std::optional<CorrectedRecord> correction_or_reversal(const Services& services,
+                                                      const contracts::ClaimState& claim) {
+  if (auto one = correction_of(services.state(), claim)) return one;
+  if (claim.reporter == services.self || !is_reversed_stay(services.state(), claim.encounter))
+    return std::nullopt;
+  return CorrectedRecord{{}, claim.payload.record, claim.reporter, false, std::nullopt};
+}
+
+template <typename First>
+Result<void> find_corrected(const Services& services,
+                            const Table<std::pair<First, ClaimId>, Mark>& table, const First& first,
+                            const std::optional<contracts::SubjectId>& person,
+                            const VisitCorrected& visit) {
+  return services.store.find_key(table, std::pair(first, ClaimId{}), [&](const auto& key) {
+    if (key.first != first) return true;
+    const auto claim = contracts::find_claim(services.state(), key.second);
+    auto one = claim ? correction_or_reversal(services, *claim) : std::nullopt;
+    if (!claim || !one || one->person != person) return false;
+    return std::ranges::any_of(records_of(*claim), [&](const RecordId& record) {
+      one->record = record;
+      return visit(*one);
+    });
+  });
+}
+
 }  // namespace
 
-Result<void> for_each_corrected_record(const Services& services,
-                                       const std::function<void(const CorrectedRecord&)>& visit) {
-  return services.store.find_key(kIrregularClaims, std::nullopt, [&](const ClaimId& id) {
+bool is_irregular(const contracts::ClaimState& claim) {
+  return contracts::is_over(claim.phase) || claim.has_flag(contracts::FlagRule::corrected_too_late);
+}
+
+void index_correction(const Services& services, const ClaimId& id,
+                      const contracts::ClaimState& claim, Changes& changes) {
+  const bool is_reversed =
+      claim.payload.version > 1 && is_reversed_stay(services.state(), claim.encounter);
+  if (!is_irregular(claim) && !is_reversed) return;
+  changes.put(kIrregularClaims, {claim.encounter, id}, {});
+  const auto one = correction_or_reversal(services, claim);
+  if (one && one->person)
+    changes.put(kCorrectionsOfPersons, {key_of_person(services, *one->person), id}, {});
+  one && !one->person ? changes.put(kUnexplainedCorrections, {claim.reporter, id}, {})
+                      : changes.erase(kUnexplainedCorrections, {claim.reporter, id});
+}
+
+void index_corrections_of(const Services& services, const EncounterId& stay, Changes& changes) {
+  for (const auto& [of, id] : or_throw(services.store.keys_of(kIrregularClaims, {stay}))) {
     const auto claim = contracts::find_claim(services.state(), id);
-    auto one = claim ? correction_of(services.state(), *claim) : std::nullopt;
-    // A hospital knows why it reversed a stay.
-    if (claim && !one && claim->reporter != services.self &&
-        is_reversed_stay(services.state(), claim->encounter)) {
-      one = CorrectedRecord{{}, claim->payload.record, claim->reporter, false, std::nullopt};
-    }
-    for (const RecordId& record : one ? records_of(*claim) : std::vector<RecordId>()) {
-      one->record = record;
-      visit(*one);
-    }
-    return false;
-  });
+    if (claim) index_correction(services, id, *claim, changes);
+  }
+}
+
+Result<void> find_corrected_to(const Services& services, const contracts::SubjectId& person,
+                               const VisitCorrected& visit) {
+  return find_corrected(services, kCorrectionsOfPersons, key_of_person(services, person), person,
+                        visit);
+}
+
+Result<void> find_unexplained_corrections(const Services& services, const InstitutionId& hospital,
+                                          const VisitCorrected& visit) {
+  return find_corrected(services, kUnexplainedCorrections, hospital, std::nullopt, visit);
+}
+
+std::optional<contracts::SubjectId> later_person_of(const Services& services,
+                                                    const RecordId& record) {
+  for (const ClaimId& id : claims_of_record(services, record)) {
+    const auto claim = contracts::find_claim(services.state(), id);
+    if (!claim || !std::ranges::contains(records_of(*claim), record)) continue;
+    const auto one = correction_of(services.state(), *claim);
+    if (one && one->person) return one->person;
+  }
+  return std::nullopt;
 }
 
 bool may_be_of_other_person(const Services& services, const RecordId& record,

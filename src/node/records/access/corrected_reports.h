@@ -5,11 +5,14 @@
 #include <functional>
 #include <optional>
 
+#include "contracts/claims/state.h"
 #include "contracts/consent/operations.h"
 #include "contracts/records/state.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
+
+class Changes;
 
 struct CorrectedRecord {
   RecordId record;
@@ -22,9 +25,25 @@ struct CorrectedRecord {
   std::optional<contracts::SubjectId> person;
 };
 
-/// Visits all records of corrected reports that had claims, and of other hospitals' reversed stays.
-Result<void> for_each_corrected_record(const Services& services,
-                                       const std::function<void(const CorrectedRecord&)>& visit);
+/// Whether the claim is withdrawn, void or corrected too late: its report may have been corrected.
+bool is_irregular(const contracts::ClaimState& claim);
+/// For record_index.cpp: the rows of one claim, and those of a stay's claims that have some.
+void index_correction(const Services& services, const ClaimId& id,
+                      const contracts::ClaimState& claim, Changes& changes);
+void index_corrections_of(const Services& services, const EncounterId& stay, Changes& changes);
+
+// These find the records of corrected reports that had claims, and of other hospitals' reversed
+// stays. `visit` returns true to end the search.
+using VisitCorrected = std::function<bool(const CorrectedRecord&)>;
+/// Those whose new report is of this person.
+Result<void> find_corrected_to(const Services& services, const contracts::SubjectId& person,
+                               const VisitCorrected& visit);
+/// Those of this hospital whose new person the chain does not tell.
+Result<void> find_unexplained_corrections(const Services& services, const InstitutionId& hospital,
+                                          const VisitCorrected& visit);
+/// The person of the new report, if the record is of a corrected one and the chain tells.
+std::optional<contracts::SubjectId> later_person_of(const Services& services,
+                                                    const RecordId& record);
 
 /// Whether a corrected report has this record, and nothing shows that the stay is that of the
 /// record's person. `keeper` would hand it out; zeros for a copy. After a decision only the

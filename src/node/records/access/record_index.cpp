@@ -8,10 +8,13 @@
 #include "contracts/operations.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_indexer.h"
+#include "node/runtime/base/state_pass.h"
 #include "node/runtime/store/compared_bills.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tables/operation_tables.h"
 #include "node/runtime/tables/person_groups.h"
 
 namespace baolian::node {
@@ -22,19 +25,12 @@ using contracts::ClaimState;
 using contracts::EncounterState;
 using contracts::RecordState;
 
-constexpr std::size_t kRowsAtOnce = 1'000;
-
-Salt key_of_person(const Services& services, const contracts::SubjectId& care) {
-  const Hash person = contracts::subject_log_id(care);
-  return services.keys.salt_of("records of person",
-                               RequestId::from(person.view().first(RequestId::kSize)));
-}
-
 void add_record(const Services& services, const RecordId& id, const RecordState& record,
                 Changes& changes) {
   if (const auto person = person_of_record(services, id, record)) {
     changes.put(kRecordsOfPersons, {key_of_person(services, *person), id}, {});
-  } else if (was_accessed(services.chain, id)) {
+  } else if (was_accessed(services.chain, id) ||
+             !or_throw(services.store.scan_of(kRefusalsOfRecords, id, 1)).empty()) {
     changes.put(kUnassignedRecords, {record.custodian, id}, {});
   }
 }
@@ -50,16 +46,22 @@ void add_registration(const Services& services, const contracts::RecordRegistere
   if (event.custodian == services.self) changes.put(kHeldRecords, event.record.record, {});
 }
 
-bool is_irregular(const ClaimState& claim) {
-  return contracts::is_over(claim.phase) || claim.has_flag(contracts::FlagRule::corrected_too_late);
-}
-
-void add_claim(const ledger::StateReader& state, const ClaimId& id, const ClaimState& claim,
+void add_claim(const Services& services, const ClaimId& id, const ClaimState& claim,
                Changes& changes) {
   for (const RecordId& record : records_of(claim)) changes.put(kClaimsOfRecords, {record, id}, {});
   changes.put(kAllClaimsOfPolicies, {claim.policy, id}, {});
-  const bool is_reversed = claim.payload.version > 1 && is_reversed_stay(state, claim.encounter);
-  if (is_irregular(claim) || is_reversed) changes.put(kIrregularClaims, id, {});
+  index_correction(services, id, claim, changes);
+}
+
+/// The bill has a person now.
+void add_filed_bill(const Services& services, const ClaimState& claim, Changes& changes) {
+  const RecordId& id = claim.payload.record;
+  const auto bill = contracts::find_record(services.state(), id);
+  if (!bill) return;
+  add_record(services, id, *bill, changes);
+  const std::pair key{bill->custodian, id};
+  if (bill->subject && key.first != services.self && services.store.has(kUnassignedRecords, key))
+    changes.erase(kUnassignedRecords, key);
 }
 
 /// If all claims were withdrawn before a correction, none names the records of the new version.
@@ -104,6 +106,18 @@ void add_own_stay(const Services& services, const EncounterId& id) {
 
 }  // namespace
 
+Salt key_of_person(const Services& services, const contracts::SubjectId& care) {
+  const Hash person = contracts::subject_log_id(care);
+  return services.keys.salt_of("records of person",
+                               RequestId::from(person.view().first(RequestId::kSize)));
+}
+
+void index_refused_record(const Services& services, const RecordId& id, Changes& changes) {
+  const auto record = contracts::find_record(services.state(), id);
+  if (record && !person_of_record(services, id, *record))
+    changes.put(kUnassignedRecords, {record->custodian, id}, {});
+}
+
 std::vector<RecordId> records_of(const ClaimState& claim) {
   std::vector<RecordId> out;
   for (const auto& records : {claim.supplements, claim.records, {claim.payload}}) {
@@ -116,15 +130,12 @@ void build_record_index(const Services& services) {
   services.store.erase(kRecordsIndexed, Height{});
   Changes changes;
   const auto read = [&](std::string_view table, const auto& add) {
-    ledger::for_each_row(services.state(), as_bytes(table), [&](const ledger::KeyValue& row) {
-      add(row);
-      if (changes.size() >= kRowsAtOnce) services.store.commit_later(std::exchange(changes, {}));
-    });
-    services.store.commit_later(std::exchange(changes, {}));
+    index_state_rows(services, table, add,
+                     [&] { services.store.commit_later(std::exchange(changes, {})); });
   };
   read("claim/", [&](const ledger::KeyValue& row) {
     const auto claim = decode<ClaimState>(row.value);
-    if (claim) add_claim(services.state(), keys::last_id<ClaimId>(row.key), *claim, changes);
+    if (claim) add_claim(services, keys::last_id<ClaimId>(row.key), *claim, changes);
   });
   const bool needs_days = may_be_insurer(services);
   read("encounter/", [&](const ledger::KeyValue& row) {
@@ -132,6 +143,8 @@ void build_record_index(const Services& services) {
     if (!stay) return;
     const auto id = keys::last_id<EncounterId>(row.key);
     add_amended_stay(services, id, *stay, changes);
+    for (const InvoiceTag& tag : stay->invoices)
+      changes.put(kInvoicesOfHospitals, {stay->reporter, {id, tag}}, {});
     if (needs_days) add_days(id, *stay, changes);
     if (stay->reporter != services.self) return;
     changes.put(kStaysOfRecords, stay->payload.record, id);
@@ -172,10 +185,12 @@ void index_records(const Services& services, const ledger::Event& event) {
     changes.put(kErasedRecords, erased->record.record, {});
   } else if (const auto reported = event_as<contracts::Reported>(event)) {
     if (reported->reporter == services.self) add_own_stay(services, reported->encounter);
+    index_corrections_of(services, reported->encounter, changes);
   } else if (const auto amended = event_as<contracts::EncounterAmended>(event)) {
     const auto stay = contracts::find_encounter(services.state(), amended->encounter);
     if (stay) add_amended_stay(services, amended->encounter, *stay, changes);
     if (stay && may_be_insurer(services)) add_days(amended->encounter, *stay, changes);
+    index_corrections_of(services, amended->encounter, changes);
   } else if (const auto filed = event_as<contracts::Filed>(event)) {
     const auto stay = contracts::find_encounter(services.state(), filed->encounter);
     if (stay && may_be_insurer(services)) add_days(filed->encounter, *stay, changes);
@@ -185,10 +200,11 @@ void index_records(const Services& services, const ledger::Event& event) {
   for (const ClaimId& id : claims::claims_of(services.state(), event)) {
     const auto claim = contracts::find_claim(services.state(), id);
     if (!claim) continue;
-    if (is_filing) add_record(services, claim->payload.record, changes);  // has a person now
+    if (is_filing) add_filed_bill(services, *claim, changes);
     if (is_filing || kind == contracts::ClaimSupplemented::kKind ||
         kind == contracts::EncounterAmended::kKind || is_irregular(*claim)) {
-      add_claim(services.state(), id, *claim, changes);
+      index_corrections_of(services, claim->encounter, changes);
+      add_claim(services, id, *claim, changes);
     }
   }
   if (changes.size() > 0) services.store.commit_later(std::move(changes));

@@ -11,12 +11,17 @@
 
 namespace baolian::node {
 
+class Changes;
 struct Person;
 
 /// Reads all records, stays and claims of the chain. Only for the event loop, as is
 /// index_records().
 void build_record_index(const Services& services);
 void index_records(const Services& services, const ledger::Event& event);
+/// Adds the rows that a refused access to the record needs.
+void index_refused_record(const Services& services, const RecordId& id, Changes& changes);
+/// The first part of a key in the indexes by person.
+Salt key_of_person(const Services& services, const contracts::SubjectId& care);
 
 /// Bill, listed records and papers.
 std::vector<RecordId> records_of(const contracts::ClaimState& claim);

@@ -48,7 +48,8 @@ Exporter::Exporter(const Services& services, const DirectoryInForce& directory, 
       client_(services, directory, monitor),
       exports_(services.reconciler, {.name = "exports", .concurrency = 8},
                std::bind_front(&Exporter::scan, this), std::bind_front(&Exporter::reconcile, this)),
-      lost_tasks_(services.reconciler, {.name = "lost_exports", .has_low_priority = true},
+      lost_tasks_(services.reconciler,
+                  {.name = "lost_exports", .has_low_priority = true, .resumes = true},
                   [this] { return find_lost_tasks(); }),
       watcher_(services.reconciler, {.name = "export_warnings"}, [this] { return watch(); }) {}
 
@@ -223,7 +224,7 @@ Result<Next> Exporter::find_lost_tasks() const {
     if (stay && reported && reported->reporter == services_.self) exports_.enqueue(*stay);
     return services_.reconciler.stopping().load();
   }));
-  return Next::done();
+  return services_.reconciler.stopping() ? Next::within(0) : Next::done();
 }
 
 Result<std::vector<ExportedBill>> Exporter::open_exports() const {

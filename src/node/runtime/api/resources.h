@@ -19,6 +19,7 @@ class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
 class PaymentOutbox;
+class PolicyIndex;
 class PublicContents;
 class Replica;
 class ReportedLists;
@@ -33,6 +34,7 @@ struct ApiParts {
   AttestationClient& attestation;
   ClaimAdjudicator& adjudication;
   const ClaimIndex& index;
+  PolicyIndex& policies;
   PaymentOutbox& payments;
   PublicContents& contents;
   const Replica& replica;

@@ -32,8 +32,9 @@ class Controller {
       : reconciler_(reconciler),
         scan_(std::move(scan)),
         reconcile_(std::move(reconcile)),
-        queue_(reconciler.add(std::move(options),
-                              [this](bool is_first) { return scan_page(is_first); })) {}
+        queue_(reconciler.add(
+            std::move(options), [this](bool is_first) { return scan_page(is_first); },
+            [this](BytesView name) { resume(name); })) {}
   ~Controller() { reconciler_.remove(queue_); }
   Controller(const Controller&) = delete;
   Controller& operator=(const Controller&) = delete;
@@ -50,8 +51,17 @@ class Controller {
   void rescan() const { reconciler_.rescan(queue_); }
   /// In upgrade mode. For the handler of an event that makes the first attempt itself.
   bool is_paused() const { return reconciler_.is_paused(queue_); }
+  /// No key waits or runs, and the scan is complete.
+  bool is_idle() const { return reconciler_.is_idle(queue_); }
 
  private:
+  void resume(BytesView name) const {
+    if constexpr (kIsFixedBytes<Key>) {
+      if (const auto key = decode<Key>(name.subspan(1))) return enqueue(*key);
+    }
+    rescan();
+  }
+
   template <typename Part>
   static void append_name(Bytes& out, const Part& part) {
     if constexpr (requires { typename Part::first_type; }) {
@@ -86,10 +96,13 @@ class Task {
   Task(Reconciler& reconciler, ControllerOptions options, Reconciler::Attempt attempt)
       : reconciler_(reconciler),
         attempt_(std::move(attempt)),
-        queue_(reconciler.add(std::move(options), [this](bool) {
-          wake();
-          return false;
-        })) {}
+        queue_(reconciler.add(
+            std::move(options),
+            [this](bool) {
+              wake();
+              return false;
+            },
+            [this](BytesView) { wake(); })) {}
   ~Task() { reconciler_.remove(queue_); }
   Task(const Task&) = delete;
   Task& operator=(const Task&) = delete;

@@ -118,7 +118,9 @@ void EventDispatcher::read_events(Position& at, Height target, Steady::time_poin
     if (at.leaves == nullptr) at.leaves = services_.chain.shared_leaves(height);
     for (; at.leaves && at.index < at.leaves->size(); ++at.index) {
       if (Steady::now() >= end) return;
-      const auto receipt = decode<ledger::Receipt>((*at.leaves)[at.index].receipt);
+      const ledger::OperationLeaf& leaf = (*at.leaves)[at.index];
+      const auto receipt = decode<ledger::Receipt>(leaf.receipt);
+      if (receipt && &at != &queued_) handlers_.on_operation(height, at.index, leaf, *receipt);
       if (!receipt || receipt->status != ledger::ReceiptStatus::applied) continue;
       std::vector<ChainEvent> events;
       for (const auto& event : receipt->events) {

@@ -30,6 +30,10 @@ class EventDispatcher {
   struct Handlers {
     /// Once, before the events after this block.
     std::function<void(Height)> on_start;
+    /// Gets each operation before its events, also a refused one.
+    std::function<void(Height, std::uint32_t index, const ledger::OperationLeaf&,
+                       const ledger::Receipt&)>
+        on_operation;
     /// Gets each event first. For access to records, because other institutions wait for it.
     std::function<void(const ChainEvent&)> on_urgent;
     /// The events of different institutions then come to `on_event` in turn.

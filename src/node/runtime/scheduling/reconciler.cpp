@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <list>
 #include <map>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -54,6 +55,7 @@ TimeMs end_of_delay(TimeMs now, std::uint64_t ms) {
 struct Reconciler::Queue {
   ControllerOptions options;
   ScanPage scan;
+  Resume resume;
   std::atomic<bool> begins_scan{true};
   QueuedKeys keys;
   /// Those that do not run.
@@ -285,6 +287,11 @@ bool Reconciler::is_paused(const Queue& queue) const {
   return state_->is_paused(queue);
 }
 
+bool Reconciler::is_idle(const Queue& queue) const {
+  const MutexLock lock(state_->mutex);
+  return queue.keys.empty();
+}
+
 void Reconciler::request_stop() {
   const MutexLock lock(state_->mutex);
   state_->stopping = true;
@@ -305,7 +312,7 @@ void Reconciler::run_due() {
   state_->run_event_loop(/*takes_any=*/true);
 }
 
-Reconciler::Queue& Reconciler::add(ControllerOptions options, ScanPage scan) {
+Reconciler::Queue& Reconciler::add(ControllerOptions options, ScanPage scan, Resume resume) {
   const MutexLock lock(state_->mutex);
   // Its owner is still being constructed.
   ASSERT(!state_->is_started);
@@ -313,6 +320,7 @@ Reconciler::Queue& Reconciler::add(ControllerOptions options, ScanPage scan) {
   queue.errors.name = options.name;
   queue.options = std::move(options);
   queue.scan = std::move(scan);
+  queue.resume = std::move(resume);
   state_->rescan(queue);
   return queue;
 }
@@ -334,6 +342,36 @@ void Reconciler::enqueue(Queue& queue, Bytes key, TimeMs at, Attempt attempt) {
 void Reconciler::rescan(Queue& queue) {
   const MutexLock lock(state_->mutex);
   state_->rescan(queue);
+}
+
+WaitingKeys Reconciler::waiting_keys() const {
+  WaitingKeys out;
+  const MutexLock lock(state_->mutex);
+  for (const Queue& queue : state_->queues) {
+    if (queue.options.resumes) out[queue.options.name].append_range(std::views::keys(queue.keys));
+  }
+  return out;
+}
+
+void Reconciler::resume(const WaitingKeys& waiting) {
+  std::vector<std::pair<Resume, const std::vector<Bytes>*>> resumed;
+  {
+    const MutexLock lock(state_->mutex);
+    ASSERT(!state_->is_started);
+    for (Queue& queue : state_->queues) {
+      const auto found = waiting.find(queue.options.name);
+      if (found == waiting.end()) continue;
+      resumed.emplace_back(queue.resume, &found->second);
+      if (std::ranges::contains(found->second, Bytes())) continue;
+      const auto scan = queue.keys.extract(Bytes());
+      if (scan) queue.by_due.erase({scan.mapped().due, scan.mapped().arrival});
+    }
+  }
+  for (const auto& [enqueue_key, keys] : resumed) {
+    for (const Bytes& key : *keys) {
+      if (!key.empty()) enqueue_key(key);
+    }
+  }
 }
 
 void Reconciler::rescan_all() {

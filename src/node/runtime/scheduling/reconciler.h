@@ -2,11 +2,12 @@
 /// The reconciler decides when a key is due, lends a thread, and keeps what `node status` shows.
 ///
 /// Threads:     safe for concurrent use. It holds no lock while it calls a controller.
-/// Persistence: none. Each controller finds its keys again by a scan.
+/// Persistence: none. Each controller finds its keys again by a scan, or by clean_stop.h.
 #pragma once
 
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -71,7 +72,12 @@ struct ControllerOptions {
   StartPhase from = StartPhase::current;
   bool has_low_priority = false;  ///< for long computations; not on the event loop
   bool in_upgrade_mode = false;   ///< it also runs while the chain has an older protocol version
+  /// Its scan reads a whole table. After a clean stop it gets its waiting keys back instead.
+  bool resumes = false;
 };
+
+/// By the name of the controller. The empty key stands for a scan that is not complete.
+using WaitingKeys = std::map<std::string, std::vector<Bytes>>;
 
 struct ControllerStatus {
   std::string name;
@@ -89,6 +95,8 @@ class Reconciler {
   using Attempt = std::function<Result<Next>()>;
   /// Enqueues the keys of the next page, or of the first one. Returns whether more follow.
   using ScanPage = std::function<Result<bool>(bool is_first)>;
+  /// Enqueues one of waiting_keys().
+  using Resume = std::function<void(BytesView key)>;
   struct Queue;
 
   explicit Reconciler(std::function<TimeMs()> clock);
@@ -106,6 +114,11 @@ class Reconciler {
   /// Long attempts and outside programs look at it.
   const std::atomic<bool>& stopping() const;
 
+  /// Of the controllers that resume. Call it after stop().
+  WaitingKeys waiting_keys() const;
+  /// Replaces the first scans of these controllers. Call it before start().
+  void resume(const WaitingKeys& waiting);
+
   void rescan_all();
   void on_online(const InstitutionId& institution);
   /// By name.
@@ -114,12 +127,13 @@ class Reconciler {
   void run_due();
 
   // For the runtime only.
-  Queue& add(ControllerOptions options, ScanPage scan);
+  Queue& add(ControllerOptions options, ScanPage scan, Resume resume);
   /// Waits for its attempts.
   void remove(Queue& queue);
   void enqueue(Queue& queue, Bytes key, TimeMs at, Attempt attempt);
   void rescan(Queue& queue);
   bool is_paused(const Queue& queue) const;
+  bool is_idle(const Queue& queue) const;
   /// Runs a job on a thread of the pool. The caller limits the number of its jobs.
   void post(std::function<void()> job);
   TimeMs now() const;

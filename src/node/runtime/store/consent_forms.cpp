@@ -114,9 +114,4 @@ Result<KeptForms> ConsentForms::find_operation(const Commitment& commitment) con
               "no form with that commitment is kept here. Ask the attestor's node");
 }
 
-Result<std::vector<LocalStore::Row<Commitment, KeptForms>>> ConsentForms::after(
-    const std::optional<Commitment>& first, std::size_t limit) const {
-  return store_.scan(kForms, first, limit);
-}
-
 }  // namespace baolian::node

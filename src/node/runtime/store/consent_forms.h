@@ -135,10 +135,6 @@ class ConsentForms {
   Result<KeptForm> find(const Commitment& commitment) const;
   /// All forms of the operation that has a form with this commitment. Returns: as find().
   Result<KeptForms> find_operation(const Commitment& commitment) const;
-  /// The forms of the next operations, at most `limit`, by the commitments of their first forms.
-  /// Returns: as find().
-  Result<std::vector<LocalStore::Row<Commitment, KeptForms>>> after(
-      const std::optional<Commitment>& first, std::size_t limit) const;
 
  private:
   const LocalStore& store_;

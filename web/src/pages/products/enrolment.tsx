@@ -11,19 +11,11 @@ type Day = { day: string; enrolled: number; confirmed: number };
 type Counts = Awaited<ReturnType<typeof countEnrolment>>;
 
 async function countEnrolment(id: string) {
-  const days = new Map<string, Day>();
-  const open = new Map<string, number>();
-  let after: string | undefined;
-  do {
-    const page = await api.get('/v1/products/{id}/enrolment', { path: { id }, query: { after } });
-    for (const { day, enrolled, confirmed } of page.days) {
-      const before = days.get(day) ?? { enrolled: 0, confirmed: 0 };
-      days.set(day, { day, enrolled: before.enrolled + enrolled, confirmed: before.confirmed + confirmed });
-    }
-    for (const row of page.open) open.set(row.reason, (open.get(row.reason) ?? 0) + row.count);
-    after = page.next ?? undefined;
-  } while (after);
-  return { days: [...days.values()].sort((a, b) => b.day.localeCompare(a.day)), open: [...open].sort((a, b) => b[1] - a[1]) };
+  const { days, open } = await api.get('/v1/products/{id}/enrolment', { path: { id } });
+  return {
+    days: days.toReversed() as Day[],
+    open: open.map((row): [string, number] => [row.reason, row.count]).sort((a, b) => b[1] - a[1]),
+  };
 }
 
 function Totals({ days, open }: Counts) {

@@ -286,15 +286,22 @@ bool has_confirmed_consent(const Services& services, const PolicyId& id, bool fo
   // An idle chain makes no blocks.
   const TimeMs now =
       std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
-  if (covers_bills(contracts::consent_of(id, *policy), InstitutionId{}, now)) return true;
+  return find_serving_consent(state, id, *policy, for_all_stays, [now](const auto& consent) {
+    return covers_bills(consent, InstitutionId{}, now);
+  });
+}
+
+bool find_serving_consent(const ledger::StateReader& state, const PolicyId& id,
+                          const contracts::PolicyState& policy, bool for_all_stays,
+                          const std::function<bool(const contracts::ConsentState&)>& visit) {
+  if (visit(contracts::consent_of(id, policy))) return true;
   // A guardian consents at a counter, and so does a person who has revoked.
   return ledger::find_row(
-      state, keys::subject_consents(policy->subject), [&](const ledger::KeyValue& row) {
+      state, keys::subject_consents(policy.subject), [&](const ledger::KeyValue& row) {
         const auto one = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
-        return one && one->attested_at > policy->consent.revoked_at &&
+        return one && one->attested_at > policy.consent.revoked_at &&
                !(for_all_stays && one->terms.encounter) &&
-               covers_bills(*one, InstitutionId{}, now) &&
-               contracts::serves_policy(state, *one, id, *policy);
+               contracts::serves_policy(state, *one, id, policy) && visit(*one);
       });
 }
 

@@ -37,6 +37,10 @@ std::vector<contracts::SubjectId> subjects_of_stay(const Services& services,
 /// may the premium be debited. `for_all_stays`: a consent for one stay does not count.
 bool has_confirmed_consent(const Services& services, const PolicyId& id,
                            bool for_all_stays = false);
+/// Calls `visit` with the consents that has_confirmed_consent() looks at, until it returns true.
+bool find_serving_consent(const ledger::StateReader& state, const PolicyId& id,
+                          const contracts::PolicyState& policy, bool for_all_stays,
+                          const std::function<bool(const contracts::ConsentState&)>& visit);
 
 /// A policy that covers a day of a stay.
 struct CoveringPolicy {

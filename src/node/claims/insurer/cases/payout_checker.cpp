@@ -44,19 +44,21 @@ PayoutChecker::PayoutChecker(const Services& services, const PublicContents& con
               {.name = "payout_checks",
                .concurrency = kEventLoop,
                .page_pause_ms = kPagePauseMs,
-               .turn_ms = kCheckTurnMs},
+               .turn_ms = kCheckTurnMs,
+               .resumes = true},
               std::bind_front(&PayoutChecker::scan, this),
               std::bind_front(&PayoutChecker::reconcile, this)),
       persons_(
           services.reconciler,
-          {.name = "cover_changes", .concurrency = kEventLoop, .turn_ms = kCheckTurnMs},
+          {.name = "cover_changes",
+           .concurrency = kEventLoop,
+           .turn_ms = kCheckTurnMs,
+           .resumes = true},
           [](const auto&) { return KeyPage<PolicyId>(); },
           std::bind_front(&PayoutChecker::reconcile_person, this)) {}
 
-bool PayoutChecker::has_checked_all() const {
-  const MutexLock lock(mutex_);
-  return is_scanned_ && !is_checking_ && unchecked_.empty() && changed_.empty();
-}
+/// In this order, because a key of persons_ ends after it has enqueued its checks.
+bool PayoutChecker::has_checked_all() const { return persons_.is_idle() && checks_.is_idle(); }
 
 void PayoutChecker::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
   for (const PolicyId& policy : changed_policies(services_.self, event, leaf)) {
@@ -69,20 +71,11 @@ void PayoutChecker::on_event(const ledger::Event& event, const ledger::Operation
 }
 
 void PayoutChecker::enqueue(const PolicyId& policy) {
-  enqueue_at(policy, services_.clock() + kCheckAfterMs);
-}
-
-void PayoutChecker::enqueue_at(const PolicyId& policy, TimeMs time) {
-  const MutexLock lock(mutex_);
-  unchecked_.insert(policy);
-  checks_.enqueue_at(policy, time);
+  checks_.enqueue_at(policy, services_.clock() + kCheckAfterMs);
 }
 
 void PayoutChecker::enqueue_person_of(const PolicyId& policy) {
-  if (!index_.is_complete()) return;  // the scan is still to come
-  const MutexLock lock(mutex_);
-  changed_.insert(policy);
-  persons_.enqueue(policy);
+  if (index_.is_complete()) persons_.enqueue(policy);  // otherwise the scan is still to come
 }
 
 void PayoutChecker::enqueue_stay_of(const ClaimId& claim) {
@@ -106,8 +99,6 @@ Next PayoutChecker::reconcile_person(const PolicyId& policy) {
   } else {
     enqueue(policy);  // its check reports the row that cannot be read
   }
-  const MutexLock lock(mutex_);
-  changed_.erase(policy);
   return Next::done();
 }
 
@@ -120,11 +111,9 @@ KeyPage<PolicyId> PayoutChecker::scan(const std::optional<PolicyId>& after) {
   const auto page = state.scan(all, round_, kClaimsOfPage);
   for (const ledger::KeyValue& row : page) {
     const auto claim = contracts::find_claim(state, contracts::keys::last_id<ClaimId>(row.key));
-    if (claim) enqueue_at(claim->policy, TimeMs{});
+    if (claim) checks_.enqueue_at(claim->policy, TimeMs{});
   }
-  const MutexLock lock(mutex_);
-  is_scanned_ = page.size() < kClaimsOfPage;
-  if (is_scanned_) return {};
+  if (page.size() < kClaimsOfPage) return {};
   round_ = page.back().key;
   round_.push_back(0);
   return {.next = PolicyId{}};
@@ -149,8 +138,10 @@ Result<void> PayoutChecker::update_cases(const PolicyId& policy) {
   return ok();
 }
 
-Next PayoutChecker::check(const PolicyId& policy) {
+Next PayoutChecker::reconcile(const PolicyId& policy) {
   constexpr std::uint64_t kPausePerFailureMs = 10;
+  if (!index_.is_complete())
+    return Next::retry("the index of claims is being built", services_.clock() + kCheckAfterMs);
   const Result<void> done = update_cases(policy);
   if (done) {
     failed_.erase(policy);
@@ -166,22 +157,6 @@ Next PayoutChecker::check(const PolicyId& policy) {
   // After the loss of local/ they all fail, until their decisions are fetched again.
   return Next::retry(done.error().context,
                      services_.clock() + kCheckAgainMs + kPausePerFailureMs * failed_.size());
-}
-
-Next PayoutChecker::reconcile(const PolicyId& policy) {
-  if (!index_.is_complete())
-    return Next::retry("the index of claims is being built", services_.clock() + kCheckAfterMs);
-  {
-    // Before the check, so that a change during it counts.
-    const MutexLock lock(mutex_);
-    unchecked_.erase(policy);
-    is_checking_ = true;
-  }
-  Next next = check(policy);
-  const MutexLock lock(mutex_);
-  if (next.is_owed) unchecked_.insert(policy);
-  is_checking_ = false;
-  return next;
 }
 
 }  // namespace baolian::node

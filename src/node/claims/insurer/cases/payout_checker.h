@@ -1,7 +1,7 @@
 /// Keeps the table kPayoutCases equal to what check_policy() finds.
 ///
-/// The cases follow from the state. After each start, also that from a snapshot, a round checks all
-/// policies with claims. An event only makes the check of its policies come sooner.
+/// The cases follow from the state. A round checks all policies with claims, unless the node
+/// continues after a clean stop. An event only makes the check of its policies come sooner.
 ///
 /// Threads:     on_event() on the event loop; the other public functions on any thread.
 /// Persistence: without syncs, because the next round writes lost rows again.
@@ -10,7 +10,6 @@
 #include <optional>
 #include <set>
 
-#include "core/mutex.h"
 #include "ledger/transaction.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/scheduling/controller.h"
@@ -36,12 +35,10 @@ class PayoutChecker {
   bool has_checked_all() const;
 
  private:
-  void enqueue_at(const PolicyId& policy, TimeMs time);
   void enqueue_stay_of(const ClaimId& claim);
   Next reconcile_person(const PolicyId& policy);
   KeyPage<PolicyId> scan(const std::optional<PolicyId>& after);
   Next reconcile(const PolicyId& policy);
-  Next check(const PolicyId& policy);
   Result<void> update_cases(const PolicyId& policy);
 
   const Services& services_;
@@ -50,14 +47,8 @@ class PayoutChecker {
   ClaimWork& work_;
   std::set<PolicyId> failed_;  ///< their last check
   Bytes round_;                ///< the state's key at which the scan goes on
-  mutable Mutex mutex_;
-  std::set<PolicyId> unchecked_ GUARDED_BY(mutex_);
-  /// Their cover changed, which concerns the person's other ones.
-  std::set<PolicyId> changed_ GUARDED_BY(mutex_);
-  bool is_checking_ GUARDED_BY(mutex_) = false;
-  bool is_scanned_ GUARDED_BY(mutex_) = false;
   Controller<PolicyId> checks_;
-  Controller<PolicyId> persons_;
+  Controller<PolicyId> persons_;  ///< their cover changed, which concerns the person's other ones
 };
 
 }  // namespace baolian::node

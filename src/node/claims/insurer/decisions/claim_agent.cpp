@@ -21,7 +21,7 @@ constexpr std::size_t kSignatureThreads = 4;
 constexpr std::size_t kDeliveryThreads = 4;
 constexpr std::size_t kRoundPage = 100;
 /// Between two pages, while the index is complete.
-constexpr std::uint64_t kRoundPauseMs = 1'000;
+constexpr std::uint64_t kRoundPauseMs = 200;
 
 /// Whether this insurer's program would lower a kept part if money became available.
 bool waits_for_money(const Services& services, const claims::ClaimRows& rows) {
@@ -40,12 +40,18 @@ ClaimAgent::ClaimAgent(const Services& services, const Parts& parts)
     : services_(services),
       parts_(parts),
       pages_(services.reconciler,
-             {.name = "claim_index", .concurrency = kEventLoop, .in_upgrade_mode = true},
+             {.name = "claim_index",
+              .concurrency = kEventLoop,
+              .in_upgrade_mode = true,
+              .resumes = true},
              [this] { return scan_next_page(); }),
+      open_claims_(services.reconciler, {.name = "open_claims", .concurrency = kEventLoop},
+                   [this] { return enqueue_open_claims(); }),
       payments_(services.reconciler, {.name = "payments", .concurrency = kEventLoop},
                 [this] { return send_payments(); }),
       covers_(
-          services.reconciler, {.name = "policy_years", .concurrency = kEventLoop, .turn_ms = 2},
+          services.reconciler,
+          {.name = "policy_years", .concurrency = kEventLoop, .turn_ms = 2, .resumes = true},
           [](const auto&) { return KeyPage<PolicyId>(); },
           std::bind_front(&ClaimAgent::follow_cover, this)),
       signed_decisions_(
@@ -66,12 +72,20 @@ ClaimAgent::ClaimAgent(const Services& services, const Parts& parts)
 void ClaimAgent::scan() {
   round_ = keys::claims();
   pages_.wake();
-  const auto read = services_.store.find_key(kOpenWork, std::nullopt, [this](const auto& key) {
+}
+
+/// A claim that waits for staff may have lost a file while the node was stopped.
+Result<Next> ClaimAgent::enqueue_open_claims() const {
+  TRY(services_.store.find_key(kOpenWork, std::nullopt, [this](const auto& key) {
     parts_.work.enqueue_paced(key.first, key.second);
     return false;
-  });
-  if (!read) spdlog::error("local/ {}: {}", kOpenWork.name, read.error().context);
+  }));
+  TRY(services_.store.find_key(kCases, std::nullopt, [this](const auto& key) {
+    parts_.work.enqueue_paced(services_.self, key.second);
+    return false;
+  }));
   for (const ClaimId& id : parts_.pending.signed_claims()) parts_.work.enqueue(id);
+  return Next::done();
 }
 
 /// Finds the steps of a claim and stores what follows for the index. nullopt: it is not on the
@@ -153,8 +167,7 @@ Next ClaimAgent::send_payments() {
   });
 }
 
-/// Looks at all claims once after each start. While the node was stopped, a restore, a lost file or
-/// a new letter program can have made steps owed.
+/// Looks at all claims once. A crash, a restore or a new letter program can have made steps owed.
 Next ClaimAgent::scan_next_page() {
   if (!round_) return Next::done();
   const auto page = services_.state().scan(keys::claims(), *round_, kRoundPage);

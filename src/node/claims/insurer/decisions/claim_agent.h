@@ -45,6 +45,7 @@ class ClaimAgent {
   void advance(const ClaimSnapshot& snapshot);
   void scan();
   Next scan_next_page();
+  Result<Next> enqueue_open_claims() const;
   Next send_payments();
   void advance_year(const PolicyId& policy);
   Next follow_cover(const PolicyId& policy);
@@ -68,6 +69,7 @@ class ClaimAgent {
   std::optional<Bytes> round_;      ///< the state's key of the next page; none: all were read
   std::size_t lost_decisions_ = 0;  ///< as reported last
   Task pages_;
+  Task open_claims_;
   Task payments_;
   Controller<PolicyId> covers_;
   Controller<StepKey> signed_decisions_;

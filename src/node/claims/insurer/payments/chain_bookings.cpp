@@ -82,14 +82,17 @@ ChainBookings::ChainBookings(const Services& services, std::function<bool()> has
     : services_(services),
       has_caught_up_(std::move(has_caught_up)),
       repayments_(
-          services.reconciler, {.name = "repayments", .in_upgrade_mode = true},
+          services.reconciler, {.name = "repayments", .in_upgrade_mode = true, .resumes = true},
           [this](const auto&) { return scan_repayments(); },
           [this](const ClaimId& id) -> Result<Next> {
             TRY(book_repayments(services_, id));
             return Next::done();
           }),
       rebuilt_(services.reconciler,
-               {.name = "rebuilt_payments", .has_low_priority = true, .in_upgrade_mode = true},
+               {.name = "rebuilt_payments",
+                .has_low_priority = true,
+                .in_upgrade_mode = true,
+                .resumes = true},
                std::bind_front(&ChainBookings::scan_rebuilt, this),
                std::bind_front(&ChainBookings::book_rebuilt, this)) {}
 
