@@ -1,7 +1,7 @@
-/// For many_claims.py and month_end.py: gives a stopped insurer's node many claims by copying the
-/// rows of those that it has, each with new ids. The blocks have no operations, so the chain cannot
-/// be audited.
-/// Usage: baolian_copy_claims NODE.toml CLAIMS
+/// For the benchmarks: gives a stopped insurer's node many claims by copying the rows of those that
+/// it has, each with new ids and a policy. The blocks have no operations, so the chain cannot be
+/// audited.
+/// Usage: baolian_copy_claims NODE.toml CLAIMS [FURTHER_POLICIES]
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -104,7 +104,7 @@ void add_state(const Original& original, std::uint64_t number, ledger::ExecutedB
 void add_local(const Original& original, std::uint64_t number, node::PaymentOrder order,
                const std::string& data, const node::LocalStore& local, node::Changes& changes) {
   order.claim = copy_of(original.id, number);
-  changes.put(node::kPersons, id_cast<Hash>(order.claim), "999999198504040046");
+  changes.put(node::kPersons, id_cast<Hash>(order.claim), "999999000000000002");
   const std::string record = copy_of(original.claim.payload.record, number).hex();
   for (const char* ending : {".1.key", ".1.sealed"}) {
     std::ofstream(data + "/vault/records/" + record + ending);
@@ -123,6 +123,13 @@ void add_local(const Original& original, std::uint64_t number, node::PaymentOrde
   changes.put(node::kPaymentsByTime, {node::newest_first(order.ordered_at), decision}, {});
 }
 
+ledger::ExecutedBlock next_block(const ledger::Chain& chain) {
+  ledger::ExecutedBlock out;
+  out.height = chain.height().next();
+  out.timestamp = chain.header(chain.height())->timestamp;
+  return out;
+}
+
 /// The node is the only validator.
 void certify(ledger::Chain& chain, const ledger::Header& header, const crypto::Signer& signer) {
   crypto::ExecCertificate certificate{header.epoch, {header.height, header_hash(header)}, {}};
@@ -132,7 +139,23 @@ void certify(ledger::Chain& chain, const ledger::Header& header, const crypto::S
   chain.put_certificate(certificate);
 }
 
-Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
+void copy_policies(Original original, std::uint64_t first, std::uint64_t count,
+                   ledger::Chain& chain, const crypto::Signer& signer) {
+  std::erase_if(original.rows, [](const ledger::KeyValue& row) {
+    return !as_text(row.key).starts_with("policy/") &&
+           !as_text(row.key).starts_with("subject_policy/");
+  });
+  for (std::uint64_t number = 0; number < count;) {
+    ledger::ExecutedBlock block = next_block(chain);
+    for (const std::uint64_t end = std::min(count, number + kBlockClaims); number < end; ++number)
+      add_state(original, first + number, block);
+    certify(chain, chain.append(std::move(block)), signer);
+    chain.flush();
+  }
+}
+
+Result<void> copy_claims(const std::string& config_file, std::uint64_t count,
+                         std::uint64_t policies) {
   TRY(const node::Config config, node::load_config(config_file));
   TRY(Bytes passphrase, files::read_file(config.passphrase_file));
   passphrase.pop_back();
@@ -162,9 +185,7 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
   auto payouts = *ledger::read_as<contracts::ProductPayouts>(chain->state(), payouts_key);
   const GroupElement one_payout = payouts.sum;
   for (std::uint64_t number = 0; number < count;) {
-    ledger::ExecutedBlock block;
-    block.height = chain->height().next();
-    block.timestamp = chain->header(chain->height())->timestamp;
+    ledger::ExecutedBlock block = next_block(*chain);
     node::Changes changes;
     for (const std::uint64_t end = std::min(count, number + kBlockClaims); number < end; ++number) {
       const Original& original = originals[number % kOneCaseIn == 0 ? 0 : 1];
@@ -179,6 +200,7 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
     std::fprintf(stderr, "%llu claims, %zu rows each\n", static_cast<unsigned long long>(number),
                  originals[1].rows.size());
   }
+  copy_policies(originals[1], count, policies, *chain, own.consensus());
   // The node builds its indexes at the next start, as after an upgrade.
   TRY(const auto marks, local->keys(node::kIndexedUpTo, std::nullopt, 10));
   for (const Height version : marks) local->erase(node::kIndexedUpTo, version);
@@ -189,7 +211,8 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const auto done = argc == 3 ? copy_claims(argv[1], std::strtoull(argv[2], nullptr, 10))
+  const auto number = [&](int at) { return at < argc ? std::strtoull(argv[at], nullptr, 10) : 0; };
+  const auto done = argc >= 3 ? copy_claims(argv[1], number(2), number(3))
                               : Result<void>(fail(Errc::bad_argument, "usage: NODE.toml CLAIMS"));
   if (!done) std::fprintf(stderr, "%s\n", done.error().context.c_str());
   return done ? 0 : 1;

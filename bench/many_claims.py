@@ -19,7 +19,8 @@ from support import network  # noqa: E402
 
 CLAIMS = int(os.environ.get("BAOLIAN_CLAIMS", "1000000"))
 INSURER, ADJUSTER = "insurer-a", "insurer-a-adjuster"
-INSTITUTIONS = ["hospital-a:Hospital:hospital:observe", "insurer-a:Insurer:insurer:vote",
+INSTITUTIONS = ["hospital-a:Hospital:hospital:observe", "hospital-b:Second Hospital:hospital:observe", "hospital-c:Third Hospital:hospital:observe",
+                "insurer-a:Insurer:insurer:vote",
                 "bureau:Bureau:regulator+medical_insurance:observe"]
 LISTS = ["claims?", "claims?newest=1&", "claims?state=in_review&", "cases?", "tasks?", "payments?amounts=0&", "records?", "letters?"]
 PAGE = 100
@@ -27,11 +28,11 @@ PAGE = 100
 
 def make_originals(net: network.Network) -> None:
     product = insured_stays.publish(net, "full-indemnity")
-    for number, person in enumerate(["999999198504040046", "999999000000000001"]):
+    for number, person in enumerate(["999999000000000002", "999999000000000001"]):
         policy = net.enrol([person], product=product)[0]
         if number == 1:
             net.cli(ADJUSTER, "policy", "manual-review", policy, "--reason", "抽查")
-        claim = insured_stays.report(net, number, person, [("surgery", 4200.0, "A")])["claims"][0]["claim"]
+        claim = insured_stays.report(net, 900 + number, person, [("surgery", 4200.0, "A")], hospital="hospital-c")["claims"][0]["claim"]
         network.wait_for("the decision", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] in ("paid", "closed", "in_review"))
     time.sleep(2)
 
@@ -100,14 +101,14 @@ def measure(net: network.Network) -> None:
     start(net, "start after kill -9")
 
 
-def stopped_network(make: Callable[..., network.Network], copies: int) -> network.Network:
+def stopped_network(make: Callable[..., network.Network], copies: int, further_policies: int = 0) -> network.Network:
     network.NODES[:] = [one.split(":")[0] for one in INSTITUTIONS]
     net = make(institutions=INSTITUTIONS)
     net.start()
     make_originals(net)
     net.stop()
     copier = pathlib.Path(net.programs.node).with_name("baolian_copy_claims")
-    subprocess.run([copier, net.directory / "nodes" / INSURER / "node.toml", str(copies)], check=True)
+    subprocess.run([copier, net.directory / "nodes" / INSURER / "node.toml", str(copies), str(further_policies)], check=True)
     return net
 
 

@@ -21,7 +21,7 @@ PAYOUT_FEN = 420000  # of the claim that make_originals() pays
 
 
 def wait_until_idle(net: network.Network) -> None:
-    """After a start, the node reads all its claims once."""
+    """After a start that builds the indexes, the node reads all its claims once."""
     def ticks() -> int:
         return sum(map(int, pathlib.Path(f"/proc/{net.processes[INSURER].pid}/stat").read_text().split()[13:15]))
 

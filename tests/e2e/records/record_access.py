@@ -576,9 +576,7 @@ def further_consent(net):
     network.check(asked["outcome"] == "granted", f"the second consent is for images: {asked}")
 
 
-def test(make, _):
-    net = make()
-    net.start()
+def make_world(net):
     world = World(net)
     world.policy = world.insure(PERSON)
     world.to_revoke = net.cli(OFFICER, "consent", "give", "--person", SECOND, "--grantee", net.institution("hospital-b"),
@@ -594,6 +592,13 @@ def test(make, _):
     decide(world, world.settled)
     world.review = world.report(2, PERSON)["claims"][0]["claim"]
     world.wait(world.review, "in_review")
+    return world
+
+
+def test(make, _):
+    net = make()
+    net.start()
+    world = make_world(net)
     further_consent(net)
     purposes(world)
     refusals(world)
@@ -603,4 +608,5 @@ def test(make, _):
     one_entry_for_a_decision(world)
 
 
-network.main(test)
+if __name__ == "__main__":
+    network.main(test)
