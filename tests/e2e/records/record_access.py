@@ -69,6 +69,10 @@ def facts_in(value):
 
 
 class World:
+    settled: str  # a closed claim; its bill is `record`
+    record: str
+    policy: str
+
     def __init__(self, net):
         self.net = net
         net.cli(OFFICER, "catalog", "publish", ROOT / "examples/catalog/icd10-clinical-to-insurance.json")
