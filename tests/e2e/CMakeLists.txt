@@ -59,6 +59,7 @@ baolian_e2e(erasure/erasure_requests)
 baolian_e2e(persons/notices)
 baolian_e2e(insurance/premium_files)
 baolian_e2e(runtime/recovery)
+baolian_e2e(runtime/indexes)
 baolian_e2e(claims/one_stay)
 baolian_e2e(claims/counter)
 baolian_e2e(claims/conditional_terms)
@@ -211,7 +212,7 @@ set_tests_properties(e2e_record_access e2e_silent_hospital e2e_offline_hospital 
 # CI runs the main stories of tools/test.sh, and these: a network of each release, and some tests of each subject.
 # With all others, it would pass its limit on a slow machine that compiles everything.
 set(in_ci release_golden_90ad32a_raft release_golden_91201db_raft release_golden_version3_pbft release_golden_version4_pbft
-  release_dbe27630 migration format_4 founding join relays backup monitoring_raft kill_all kill_leader
+  release_dbe27630 migration format_4 founding join relays backup monitoring_raft indexes kill_all kill_leader
   bad_input real_bills national_interface user_files tutorial visits invoices region_office outlets policy_import month_end
   record_access access_logs attestation destruction flags reference command_line openapi console_site
   suites demo_sm evidence_sm kill_one_sm)
