@@ -32,6 +32,8 @@ using contracts::id_cast;
 namespace keys = contracts::keys;
 
 constexpr std::uint64_t kBlockClaims = 50'000;
+/// The node can add blocks only while its log lacks fewer than a window of them.
+constexpr std::uint64_t kBlockPolicies = 250'000;
 constexpr std::uint64_t kOneCaseIn = 100;
 
 /// A claim, the ids that belong to it alone, and the rows whose keys have one of them.
@@ -147,7 +149,7 @@ void copy_policies(Original original, std::uint64_t first, std::uint64_t count,
   });
   for (std::uint64_t number = 0; number < count;) {
     ledger::ExecutedBlock block = next_block(chain);
-    for (const std::uint64_t end = std::min(count, number + kBlockClaims); number < end; ++number)
+    for (const std::uint64_t end = std::min(count, number + kBlockPolicies); number < end; ++number)
       add_state(original, first + number, block);
     certify(chain, chain.append(std::move(block)), signer);
     chain.flush();
