@@ -110,11 +110,20 @@ class KilledStore final : public ledger::KeyValueStore {
     return below_.freeze_state();
   }
   bool is_dead() const { return left_ == 0; }
+  std::size_t left() const { return left_; }
 
  private:
   ledger::KeyValueStore& below_;
   std::size_t left_;
 };
+
+/// The last one marks the index as whole.
+std::size_t batches_of_whole_run() {
+  Made made(40);
+  KilledStore counted(*made.store, SIZE_MAX);
+  REQUIRE(run(counted).has_value());
+  return SIZE_MAX - counted.left();
+}
 
 TEST_CASE("reindex: rows lost, changed and added at random are as before again", "[reindex]") {
   const auto seed = GENERATE(range(std::uint64_t{1}, std::uint64_t{6}));
@@ -135,10 +144,10 @@ TEST_CASE("reindex: rows lost, changed and added at random are as before again",
 TEST_CASE("reindex: killed after any batch, no node opens the store and a second run is whole",
           "[reindex]") {
   static const Rows before = rows_of(*Made(40).store);
-  const auto batches = GENERATE(1, 2, 3, 4, 10, 25, 40, 41);
+  const auto batches = GENERATE(range(std::size_t{1}, batches_of_whole_run()));
   CAPTURE(batches);
   Made made(40);
-  KilledStore killed(*made.store, static_cast<std::size_t>(batches));
+  KilledStore killed(*made.store, batches);
   (void)run(killed);
   REQUIRE(killed.is_dead());
   const auto refused = open(made);
@@ -157,8 +166,9 @@ TEST_CASE("reindex: after a power cut the mark tells, whatever survived", "[rein
   const auto surviving = GENERATE(0, 1, 5, 30);
   Made made(40);
   const Rows before = rows_of(*made.store);
-  KilledStore killed(*made.store, 35);
+  KilledStore killed(*made.store, batches_of_whole_run() - 1);
   (void)run(killed);
+  REQUIRE(killed.is_dead());
   made.disk->power_cut(static_cast<std::size_t>(surviving));
   CHECK_FALSE(open(made).has_value());
   REQUIRE(run(*made.store).has_value());

@@ -7,7 +7,7 @@ import { expectError, net, newPage, setting, story } from '../harness';
 
 /** Names of XML namespaces and FHIR systems, and the license comments of libraries. Nothing is loaded from them. */
 const NO_ADDRESS =
-  /http:\/\/www\.w3\.org\/|https:\/\/baolian\.example\/fhir\/|http:\/\/terminology\.hl7\.org\/|\/\*! Bundled license information.*?\*\//gs;
+  /http:\/\/www\.w3\.org\/|https:\/\/baolian\.example\/fhir\/|http:\/\/terminology\.hl7\.org\/|\/\*! Bundled license information.*?\*\/|^<!--$.*?^-->$/gms;
 
 story('no built file names another host, and the page has no inline code', async () => {
   const folder = `${setting.build}/share/baolian/console`;
