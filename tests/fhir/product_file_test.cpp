@@ -68,7 +68,7 @@ TEST_CASE("product file: lists and sharers need a provenance and are written bac
 TEST_CASE("product file: an error names its place", "[product]") {
   CHECK(says(read_product_json(example("students").dump()),
              "liabilities[2].diagnoses must be the id"));
-  CHECK(says(students_with("/liabilities/2/diagnoses", "none.json"), "none.json cannot be read"));
+  CHECK(says(students_with("/liabilities/2/diagnoses", "none.json"), "none.json: No such file"));
   CHECK(says(students_with("/liabilities/0/lists/items", "list-critical-illnesses.json"),
              "must be a list of items"));
   CHECK(says(students_with("/liabilities/0/lists/item", "a"), "lists.item is not known"));

@@ -197,6 +197,8 @@ TEST_CASE("the index of policies agrees with reading all of them", "[node][index
     const auto id = contracts::id_cast<PolicyId>(crypto::digest(encode(number)));
     contracts::PolicyState& policy = all[id] = {};
     policy.subject.audience = node.self();
+    policy.consent.purposes = {contracts::Purpose::hpaymt};
+    policy.consent.classes = {contracts::RecordClass::bill};
     policy.product = numbered<ProductId>(1 + number % 3);
     policy.enrolled_at = TimeMs{1'000 + number / 10};
     policy.phase = kind % 4 == 0 ? PolicyPhase::pending : PolicyPhase::active;

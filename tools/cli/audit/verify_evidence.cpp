@@ -133,10 +133,13 @@ struct Checked {
   bool is_resaved = false;  ///< another program has saved the file; its values are the same
 };
 
-/// As json_file_text(). Each of our files names its format, so no other file needs to be parsed.
+/// As json_file_text(). Each of our files names its format. Another file is parsed only to name the
+/// place of an error, which is not worth seconds.
 Result<std::string> text_of_own_file(std::string_view file) {
+  constexpr std::size_t kForeignBytesMax = std::size_t{1} << 20;
   TRY(const std::string text, fhir::to_utf8(file));
-  if (!text.contains("baolian-")) return fail(Errc::bad_json, "this is no evidence file");
+  if (text.size() > kForeignBytesMax && !text.contains("baolian-"))
+    return fail(Errc::bad_json, "this is no evidence file");
   return node::json_file_text(text);
 }
 
