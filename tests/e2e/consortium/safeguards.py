@@ -26,8 +26,8 @@ def decide(net, *options):
     return shown
 
 
-def claim_of(net, number, hospital="hospital-a"):
-    return insured_stays.report(net, number, PERSON, [(*ITEMS[0][:3], f"S{number}")], hospital=hospital)["claims"][0]["claim"]
+def claim_of(net, number, hospital="hospital-a", yuan=ITEMS[0][1]):
+    return insured_stays.report(net, number, PERSON, [("surgery", yuan, "A", f"S{number}")], hospital=hospital)["claims"][0]["claim"]
 
 
 def wait(net, claim, *states):
@@ -96,9 +96,9 @@ def employees(net, claims):
         _, refused = net.post(who, "/v1/operations", unsigned)
         network.check(why in json.dumps(refused), f"{who} sends it without the signature: {refused}")
 
-    waiting = claim_of(net, 5)
+    waiting = claim_of(net, 5, yuan=430.0)  # the total of hospital B's paid stay would send it to an adjuster
     wait(net, waiting, "paid", "closed")
-    waiting = claim_of(net, 5, "hospital-b")
+    waiting = claim_of(net, 5, "hospital-b", yuan=430.0)
     wait(net, waiting, "in_review")
     net.cli("hospital-b-registrar", "claim", "withdraw", waiting, "--reference", "R-4")
     listed = net.cli("hospital-a-doctor", "consent", "list", "--person", PERSON)
