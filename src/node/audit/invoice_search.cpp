@@ -13,7 +13,7 @@
 namespace baolian::node {
 namespace {
 
-/// Of one answer. The other ones of the last block come with them.
+/// An answer has this many attempts, and then the rest of their last block.
 constexpr std::size_t kAttemptsOfPage = 10'000;
 
 /// A report or correction that names the invoice.
@@ -212,8 +212,10 @@ class InvoiceSearch {
 
   const Services& services_;
   const AskedInvoice& invoice_;
+  /// These tags name the invoice only in a report of the hospital whose number it is.
   std::set<InvoiceTag> local_;
-  std::set<InvoiceTag> tags_;                     ///< that name the invoice, whoever reports them
+  /// These tags name the invoice in any institution's report.
+  std::set<InvoiceTag> tags_;
   std::vector<contracts::EncounterState> stays_;  ///< whose reports stand
   std::vector<InvoiceSubmission> found_;
   std::size_t unreadable_ = 0;

@@ -67,7 +67,7 @@ void OperationIndex::add(const OperationKey& place, const ledger::OperationLeaf&
   for (const ledger::Event& event : receipt.events) {
     const auto denied = contracts::event_as<contracts::Denied>(event);
     if (!denied) continue;
-    // The id of zeros is taken, and no record has it.
+    // No record has the id of zeros. That key holds the operations that could not be read.
     if (!denied->record.record.is_zero())
       changes.put(kRefusalsOfRecords, {denied->record.record, place}, {});
     index_refused_record(services_, denied->record.record, changes);
