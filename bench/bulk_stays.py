@@ -66,6 +66,11 @@ def report_bulk(net: network.Network, files: list[pathlib.Path]) -> int:
     return sum(bool(one.get("claims")) for answer in answers for one in json.loads(answer.stdout)["discharges"])
 
 
+def has_open_claims(net: network.Network) -> bool:
+    pages = (net.questions.ask(net.profile("insurer-a-adjuster"), f"/v1/claims?state={state}&limit=1")[0] for state in ("filed", "opened"))
+    return any(page["claims"] for page in pages)
+
+
 def show(what: str, times: list[float]) -> None:
     ordered = sorted(times)
     print(f"{what}: {len(times)} single stays, paid after {statistics.median(times):.2f} s (median), "
@@ -83,12 +88,12 @@ def test(make: Callable[..., network.Network], options: argparse.Namespace) -> i
     times: list[float] = []
     with concurrent.futures.ThreadPoolExecutor(1) as reporter:
         bulk = reporter.submit(report_bulk, net, files)
-        while not bulk.done() and ALONE + len(times) < SINGLE:
+        while (not bulk.done() or has_open_claims(net)) and ALONE + len(times) < SINGLE:
             times.append(seconds_until_paid(net, ALONE + len(times)))
             print(f"{time.monotonic() - begin:7.1f} s: {times[-1]:.2f}", flush=True)
             time.sleep(PAUSE_S)
         filed = bulk.result()
-    print(f"{filed} of {BULK} stays were filed in {time.monotonic() - begin:.0f} s")
+    print(f"{filed} of {BULK} stays were filed and decided in {time.monotonic() - begin:.0f} s")
     network.check(filed == BULK, "each stay of the bulk was filed")
     show("beside the bulk", times)
     return 0

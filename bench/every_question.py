@@ -6,11 +6,14 @@ It times them at --claims and --policies, and at a tenth of both, and prints the
 is the node's own, and their requests are those of tests/e2e/records/record_access.py, which fails if a route has no line there. Of the
 commands it takes those that need no argument or one id. The console's pages send the same routes.
 
+A list is asked for its first page, as the console does. Whole lists are exports: they come last, and only their growth counts.
+
 The claims and policies are copies (baolian_copy_claims). Every node has them in its chain, but only the insurer has their local rows."""
 import argparse
 import json
 import os
 import pathlib
+import re
 import shutil
 import statistics
 import subprocess
@@ -27,6 +30,9 @@ from support import command_options, network  # noqa: E402
 PROFILES = [record_access.ADJUSTER, record_access.REGISTRAR, record_access.OFFICER, "bureau-compliance", "insurer-a-security"]
 RUNS = 3
 LIMIT_S = 30
+PAGE = "100"
+EXPORTS = [("insurer-a-adjuster", "claim", "list"), ("insurer-a-adjuster", "policy", "list"), ("insurer-a-adjuster", "record", "list"),
+           ("insurer-a-adjuster", "journal", "list"), ("insurer-a-adjuster", "payment", "list")]
 Times = dict[str, float]  # milliseconds
 
 
@@ -75,6 +81,9 @@ def median_ms(call: Callable[[], bool]) -> float | None:
 
 def time_routes(world: record_access.World) -> tuple[Times, list[str]]:
     lines = record_access.routes(world)
+    described = world.ask(record_access.ADJUSTER, "GET", "/openapi.json")["paths"]
+    paged = {re.sub(r"{\w+}", "*", path) for path, methods in described.items()
+             if any(one.get("name") == "limit" for one in methods.get("get", {}).get("parameters", []))}
     times, untimed = {}, []
     for route in world.ask(record_access.ADJUSTER, "GET", "/v1/routes")["routes"]:
         name = f"{route['method']} {route['path']}"
@@ -82,6 +91,8 @@ def time_routes(world: record_access.World) -> tuple[Times, list[str]]:
         if line is None:
             untimed.append(name)
             continue
+        if route["method"] == "GET" and route["path"] in paged:
+            line.target += f"{'&' if '?' in line.target else '?'}limit={PAGE}"
         for profile in line.profiles:
             def call(profile: str = profile, method: str = route["method"], line: record_access.Line = line) -> bool:
                 return bool(world.send(profile, method, line.target, line.body)[0] < 500)
@@ -101,6 +112,7 @@ def time_commands(world: record_access.World) -> Times:
         needed = [option for option, kind in options.items() if kind["required"]]
         if not words or not set(needed) <= set(ids) or any(words[:len(one.split())] == one.split() for one in on_files):
             continue
+        words += ["--limit", PAGE] if "--limit" in options else []
         for profile in PROFILES:
             def call(arguments: tuple[str, ...] = ("--profile", str(net.profile(profile)), "--json", *words, *map(ids.__getitem__, needed))) -> bool:
                 try:
@@ -112,6 +124,15 @@ def time_commands(world: record_access.World) -> Times:
             if (ms := median_ms(call)) is not None:
                 times[f"{name} as {profile}"] = ms
                 break
+    return times
+
+
+def time_exports(net: network.Network) -> Times:
+    times = {}
+    for profile, *words in EXPORTS:
+        begin = time.monotonic()
+        net.run(net.programs.cli, "--profile", net.profile(profile), "--json", *words, fine=None, timeout=600)
+        times[f"export: {' '.join(words)}"] = 1000 * (time.monotonic() - begin)
     return times
 
 
@@ -130,14 +151,15 @@ def bench(make: Callable[..., network.Network], options: argparse.Namespace) -> 
     for share in (10, 1):
         world = grown_world(make, options.claims // share, options.policies // share)
         times, untimed = time_routes(world)
-        sizes.append(times | time_commands(world) | time_start(world.net))
+        sizes.append(times | time_commands(world) | time_exports(world.net) | time_start(world.net))
         world.net.stop()
     small, large = sizes
-    both = [name for name in large if name in small]
+    both = [name for name in large if name in small and not name.startswith("export")]
     for title, order in (("slowest", lambda name: large[name]), ("growing most", lambda name: large[name] / small[name])):
         print(f"\n{title}, of {len(both)}: ms at a tenth, ms at the full size")
         for name in sorted(both, key=order, reverse=True)[:10]:
             print(f"{small[name]:8.0f} {large[name]:8.0f}  {name}")
+    print("", *(f"{small[name]:8.0f} {large[name]:8.0f}  {name}" for name in large if name.startswith("export")), sep="\n")
     print(f"\n{len(untimed)} routes have no request here: {', '.join(untimed)}")
     if options.json:
         pathlib.Path(options.json).write_text(json.dumps({name: [small[name], large[name]] for name in both}, indent=1))

@@ -21,7 +21,7 @@ baolian_light_optimization(baolian)
 
 baolian_program(baolian-bench
   SOURCES baolian-bench.cpp bench/api_work.cpp bench/background.cpp bench/caller.cpp bench/claims.cpp bench/cluster.cpp
-          bench/crew.cpp bench/delay_line.cpp bench/drive.cpp bench/enrolment.cpp bench/gateway.cpp bench/interruption.cpp bench/jrt0193.cpp bench/plot.cpp
+          bench/crew.cpp bench/delay_line.cpp bench/drive.cpp bench/enrolment.cpp bench/gateway.cpp bench/interruption.cpp bench/jrt0193.cpp bench/paid_feed.cpp bench/plot.cpp
           bench/prepare.cpp bench/profile.cpp bench/records.cpp bench/report.cpp bench/run.cpp bench/script.cpp cli/runtime/client.cpp
   LINK baolian::node baolian::input nlohmann_json::nlohmann_json fmt::fmt Boost::headers)
 target_include_directories(baolian-bench PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})

@@ -63,6 +63,7 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
   add_setting(app, "--ops-per-tx", settings.ops_per_tx, "operations a signature");
   add_setting(app, "--tx-per-call", settings.tx_per_call, "transactions an HTTPS request");
   add_setting(app, "--persons-per-call", settings.persons_per_call, "enrolment: persons a request");
+  add_setting(app, "--stays-per-call", settings.stays_per_call, "paid: stays in a file");
 }
 
 /// How much of it, and what happens meanwhile.

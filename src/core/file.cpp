@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
-#include <future>
+#include <ranges>
 #include <string_view>
 
 #include "core/clock.h"
@@ -40,10 +40,15 @@ std::string temporary_name(const std::string& path) {
   return path + own_mark() + std::to_string(counter++);
 }
 
-Result<void> fill_temporary(const std::string& path, BytesView bytes) {
-  const Descriptor fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+Result<Descriptor> write_unsynced(const std::string& path, BytesView bytes) {
+  Descriptor fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (fd.value() < 0) return io_error("cannot create", path);
   if (!write_all(fd.value(), bytes)) return io_error("cannot write", path);
+  return fd;
+}
+
+Result<void> fill_temporary(const std::string& path, BytesView bytes) {
+  TRY(const Descriptor fd, write_unsynced(path, bytes));
   if (::fsync(fd.value()) != 0) return io_error("cannot sync", path);
   return ok();
 }
@@ -78,7 +83,7 @@ Result<void> name_new_file(const std::string& temporary, const std::string& path
     errno = error;
     return io_error("cannot name", path);
   }
-  return sync_directory(directory_of(path));
+  return ok();
 }
 
 Result<std::size_t> size_of(int fd, const std::string& path) {
@@ -189,32 +194,43 @@ Result<void> sweep_temporaries(const std::string& directory) {
 
 Result<void> create_file(const std::string& path, BytesView bytes) {
   TRY(const std::string temporary, write_temporary(path, bytes));
-  return name_new_file(temporary, path);
+  TRY(name_new_file(temporary, path));
+  return sync_directory(directory_of(path));
 }
 
 StagedFiles::StagedFiles(const std::vector<File>& files) {
-  std::vector<std::future<Result<std::string>>> written;
-  for (const File& one : files) {
-    // This thread writes the first file, and any for which no thread can be started.
-    const auto policy =
-        written.empty() ? std::launch::deferred : std::launch::async | std::launch::deferred;
-    written.push_back(std::async(policy, write_temporary, one.path, one.content));
+  constexpr std::size_t kOpenMax = 32;
+  for (const auto& some : std::span(files) | std::views::chunk(kOpenMax)) {
+    if (written_) written_ = write(some);
   }
-  for (std::size_t i = 0; i < files.size(); ++i)
-    staged_.push_back({files[i].path, written[i].get()});
+}
+
+Result<void> StagedFiles::write(std::span<const File> files) {
+  std::vector<Descriptor> open;
+  for (const File& one : files) {
+    staged_.push_back({one.path, temporary_name(one.path), one.is_last});
+    TRY(open.emplace_back(), write_unsynced(staged_.back().temporary, one.content));
+    // Only a hint: fsync() reports the errors.
+    ::sync_file_range(open.back().value(), 0, 0, SYNC_FILE_RANGE_WRITE);
+  }
+  for (const auto& [fd, one] : std::views::zip(open, files)) {
+    if (::fsync(fd.value()) != 0) return io_error("cannot sync", one.path);
+  }
+  return ok();
 }
 
 StagedFiles::~StagedFiles() {
-  for (const Staged& one : staged_) {
-    if (one.temporary) ::unlink(one.temporary->c_str());
-  }
+  for (const Staged& one : staged_) ::unlink(one.temporary.c_str());
 }
 
 Result<void> StagedFiles::create() {
-  for (const Staged& one : staged_) {
-    if (!one.temporary) return one.temporary.error();
+  if (!written_ || staged_.empty()) return written_;
+  for (const bool is_last : {false, true}) {
+    for (const Staged& one : staged_) {
+      if (one.is_last == is_last) TRY(name_new_file(one.temporary, one.path));
+    }
+    TRY(sync_directory(directory_of(staged_.front().path)));
   }
-  for (const Staged& one : staged_) TRY(name_new_file(*one.temporary, one.path));
   staged_.clear();
   return ok();
 }

@@ -1,5 +1,5 @@
-/// create_file() in two steps, for several files: their contents are written and synced at the same
-/// time, and then they get their names in order.
+/// create_file() in two steps, for many files of one directory. The disk writes their contents at
+/// the same time, and their names share two syncs.
 #pragma once
 
 #include <string>
@@ -15,6 +15,7 @@ class StagedFiles {
   struct File {
     std::string path;
     BytesView content;
+    bool is_last = false;  ///< its name appears only when those of the others are durable
   };
 
   explicit StagedFiles(const std::vector<File>& files);
@@ -23,16 +24,19 @@ class StagedFiles {
   StagedFiles(const StagedFiles&) = delete;
   StagedFiles& operator=(const StagedFiles&) = delete;
 
-  /// Each name is durable before the next one appears. If a content could not be written, no file
-  /// gets its name. Returns: as create_file().
+  /// If a content could not be written, no file gets its name. Returns: as create_file().
   Result<void> create();
 
  private:
   struct Staged {
     std::string path;
-    Result<std::string> temporary;
+    std::string temporary;
+    bool is_last = false;
   };
+  Result<void> write(std::span<const File> files);
+
   std::vector<Staged> staged_;
+  Result<void> written_ = ok();
 };
 
 }  // namespace baolian::files

@@ -120,7 +120,7 @@
 namespace baolian::node {
 namespace {
 
-/// Threads that decide claims. Each mostly waits for blocks or for the hospital's countersignature.
+/// Threads that decide claims. Each mostly waits for the disk, or for a hospital's terms.
 constexpr std::size_t kAdjudicationThreads = 8;
 
 std::optional<std::string> mesh_listen_warning(const Services& services) {

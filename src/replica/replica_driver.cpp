@@ -14,6 +14,11 @@ using consensus::Input;
 
 namespace {
 
+/// So many blocks in a row may end with a backlog before any waits: one settlement has fewer.
+constexpr std::uint64_t kBacklogIgnored = 8;
+/// A load has ended after this time without its signs.
+constexpr std::uint64_t kCrowdMs = 200;
+
 /// The pool's limits depend on T_req (V1), its shares on the number of nodes.
 TransactionPool::Limits pool_limits(const ReplicaDriver::Config& config, std::size_t nodes) {
   TransactionPool::Limits out = config.pool;
@@ -78,6 +83,7 @@ void ReplicaDriver::on_tick(Tick now, TimeMs wall) {
   fetch_missing();
   push(pool_.take_due_pushes(now_, config_.push_bytes_per_tick));
   flush_if_due();
+  if (now_ > executed_at_ + kCrowdMs) backlog_ = 0;
   run_until_idle();
 }
 
@@ -151,6 +157,7 @@ void ReplicaDriver::on_applied(AppliedBlock block) {
     pool_.on_executed(block.transactions[i], block.bodies[i]);
   }
   pool_.drop_pinned(block.height);
+  note_backlog();
   closing_.on_block(now_, !block.transactions.empty());
   waiting_bytes_ = block.waiting_bytes;
   gather_bytes_ = std::max(config_.flush_store_bytes, block.gather_bytes);
@@ -305,7 +312,6 @@ void ReplicaDriver::note_arrival(Origin origin) {
 /// True under load: transactions overlap, and there are many. A single client waits for its reply
 /// before it sends more, however large its transactions are, so delaying its batch gains nothing.
 bool ReplicaDriver::is_crowded() const {
-  constexpr std::uint64_t kCrowdMs = 200;
   if (!crowded_at_.has_value() || now_.value - crowded_at_->value > kCrowdMs) return false;
   const std::uint64_t window_ms = config_.engine.timers.request_ms / 2;
   return pool_.executed_lately().operations * config_.loaded_batch_delay_ms >=
@@ -346,11 +352,28 @@ bool ReplicaDriver::gathers_reads() const {
          !engines_.engine().status().epoch_last.has_value();
 }
 
+/// Claims make few operations a second, but each of their blocks is expensive. A client that waits
+/// for a block sends nothing meanwhile, so a backlog shows that waiting gathers more. The count
+/// rises while four of five blocks end with one.
+void ReplicaDriver::note_backlog() {
+  backlog_ = pool_.operation_count() > 0
+                 ? std::min(backlog_ + 1, kBacklogIgnored + config_.loaded_batch_delay_ms)
+                 : backlog_ - std::min<std::uint64_t>(backlog_, 4);
+}
+
+std::uint64_t ReplicaDriver::backlog_delay_ms() const {
+  if (backlog_ <= kBacklogIgnored || pool_.are_all_proposable_reads() ||
+      pool_.proposable_operations() >= config_.target_batch_size)
+    return 0;
+  return backlog_ - kBacklogIgnored;
+}
+
 bool ReplicaDriver::is_batch_due() const {
   if (pool_.has_full_batch(config_.batch)) return true;
   if (gathers_reads()) return false;
   const consensus::Status status = engines_.engine().status();
   const std::uint64_t waited_ms = now_.value - pool_.oldest_proposable()->value;
+  if (waited_ms < backlog_delay_ms()) return false;
   if (waited_ms < config_.loaded_batch_delay_ms && awaits_other_node()) return false;
   // While latency is high, blocks fill for longer: this adds little latency, and fuller blocks
   // reduce it.

@@ -32,6 +32,8 @@ namespace baolian::node {
 ///              after one to two times loaded_batch_delay_ms: larger blocks cost less per
 ///              operation. From an eighth of that load on, if several nodes are sending, the
 ///              transactions of one wait up to loaded_batch_delay_ms for those of another.
+///              While most blocks end with further transactions waiting, other operations than
+///              reads wait longer and longer, up to loaded_batch_delay_ms.
 ///              In a network with many observers, reads also wait for a gap after the last batch.
 /// Epochs:      when an epoch ends, the next engine takes over (epoch_engines.h). Writes of the
 ///              previous engine may still become durable; the messages that depend on them are sent
@@ -202,6 +204,8 @@ class ReplicaDriver {
   bool is_crowded() const;
   std::uint64_t under_way_ms() const;
   bool gathers_reads() const;
+  void note_backlog();
+  std::uint64_t backlog_delay_ms() const;
   bool is_batch_due() const;
   void propose();
   void propose_empty_block();
@@ -255,6 +259,7 @@ class ReplicaDriver {
   Origin last_origin_ = kOwnOrigin;
   std::optional<Tick> mixed_at_;     ///< last arrival from another node than the one before
   std::optional<Tick> proposed_at_;  ///< last batch with transactions
+  std::uint64_t backlog_ = 0;        ///< see note_backlog()
   Metrics figures_;
 };
 

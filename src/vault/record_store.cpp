@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <deque>
 #include <filesystem>
+#include <set>
 
 #include "contracts/events.h"
 #include "core/file.h"
@@ -41,30 +43,37 @@ Result<void> check_access(const contracts::RecordRef& record, const RecordedAcce
   return ok();
 }
 
-/// The two files of a record. `stem`: their path up to the version.
-class NewRecord {
+/// The two files of each of some records.
+class NewRecords {
  public:
-  NewRecord(const StorageKeys& keys, const std::string& stem, const contracts::RecordRef& record,
-            BytesView ciphertext, BytesView wrap_content)
-      : keys_(keys),
-        key_path_(stem + ".key"),
-        files_({{key_path_,
-                 keys.encrypt(StorageKeys::Form::key_file, associated_data(record), wrap_content)},
-                {stem + ".sealed", ciphertext}}) {}
+  explicit NewRecords(const StorageKeys& keys) : keys_(keys) {}
+
+  /// `stem`: the path of its files up to the version. The record must outlive stage().
+  void add(const std::string& stem, const SealedRecord& one) {
+    key_files_.push_back(keys_.encrypt(StorageKeys::Form::key_file, associated_data(one.record),
+                                       one.wrap_content.view()));
+    files_.push_back({stem + ".key", key_files_.back()});
+    files_.push_back({stem + ".sealed", one.ciphertext, /*is_last=*/true});
+  }
+  void stage() { staged_.emplace(files_); }
 
   /// The ciphertext comes last: a record exists if its ciphertext exists. A key without ciphertext
   /// is left from a crash and may be removed. Requires: the store's lock, so that it is not the key
   /// of another writer.
   Result<void> create() {
-    const auto lock = keys_.lock_file(key_path_);
-    TRY(files::remove_file(key_path_));
-    return files_.create();
+    for (const auto& file : files_) {
+      if (file.is_last) continue;
+      const auto lock = keys_.lock_file(file.path);
+      TRY(files::remove_file(file.path));
+    }
+    return staged_->create();
   }
 
  private:
   const StorageKeys& keys_;
-  std::string key_path_;
-  files::StagedFiles files_;
+  std::deque<Bytes> key_files_;
+  std::vector<files::StagedFiles::File> files_;
+  std::optional<files::StagedFiles> staged_;
 };
 
 }  // namespace
@@ -108,38 +117,41 @@ std::string RecordStore::outgoing_path(const GrantId& grant) const {
   return directory_ + "/outgoing/" + grant.hex() + ".wrap";
 }
 
-Result<void> RecordStore::put_files(const contracts::RecordRef& record, BytesView ciphertext,
-                                    BytesView wrap_content) {
-  return NewRecord(keys_, path_of(record, ""), record, ciphertext, wrap_content).create();
-}
-
-Result<void> RecordStore::put(const SealedRecord& record) {
-  // Before the lock, so that the syncs of several writers overlap.
-  NewRecord staged(keys_, path_of(record.record, ""), record.record, record.ciphertext,
-                   record.wrap_content.view());
+Result<void> RecordStore::put(std::span<const SealedRecord> records) {
+  NewRecords added(keys_);
+  for (const SealedRecord& one : records) added.add(path_of(one.record, ""), one);
+  added.stage();  // before the lock, so that the syncs of several writers overlap
   const std::lock_guard lock(*writing_);
-  if (contains(record.record) || is_destroyed(record.record)) {
-    return fail(Errc::already_exists, "vault: this record version is here and stays as it is");
+  for (const SealedRecord& one : records) {
+    if (contains(one.record) || is_destroyed(one.record))
+      return fail(Errc::already_exists, "vault: this record version is here and stays as it is");
   }
-  return staged.create();
+  return added.create();
 }
 
-Result<void> RecordStore::put_received(const contracts::RecordRef& record, BytesView ciphertext,
-                                       BytesView wrap) {
+Result<void> RecordStore::put_received(std::span<const SealedRecord> records) {
+  NewRecords added(keys_);
+  std::set<contracts::RecordRef> seen;
   const std::lock_guard lock(*writing_);
-  TRY(files::remove_file(path_of(record, ".erased")));  // a claim or an order brought a new copy
-  if (contains(record)) {
-    const auto stored = this->ciphertext(record);
-    const auto content = wrap_content(record);
-    if (stored && content && crypto::equal_constant_time(*stored, ciphertext) &&
-        crypto::equal_constant_time(content->view(), wrap)) {
-      return ok();
+  for (const SealedRecord& one : records) {
+    const contracts::RecordRef& record = one.record;
+    if (!seen.insert(record).second) continue;
+    TRY(files::remove_file(path_of(record, ".erased")));  // a claim or an order brought a new copy
+    if (contains(record)) {
+      const auto stored = ciphertext(record);
+      const auto content = wrap_content(record);
+      if (stored && content && crypto::equal_constant_time(*stored, one.ciphertext) &&
+          crypto::equal_constant_time(content->view(), one.wrap_content.view())) {
+        continue;
+      }
+      // The caller has checked the new bytes against the commitment, which fixes ciphertext and
+      // salt. So the stored ciphertext is damaged and must be replaced.
+      TRY(files::remove_file(path_of(record, ".sealed")));
     }
-    // The caller has checked the new bytes against the commitment, which fixes ciphertext and salt.
-    // So the stored ciphertext is damaged and must be replaced.
-    TRY(files::remove_file(path_of(record, ".sealed")));
+    added.add(path_of(record, ""), one);
   }
-  return put_files(record, ciphertext, wrap);
+  added.stage();
+  return added.create();
 }
 
 Result<void> RecordStore::destroy(const contracts::RecordRef& record) {
@@ -223,7 +235,10 @@ bool RecordStore::has_outgoing(const GrantId& grant) const {
 }
 
 Result<void> RecordStore::erase_outgoing(const GrantId& grant) {
-  return files::remove_file(outgoing_path(grant));
+  std::error_code error;
+  std::filesystem::remove(outgoing_path(grant), error);
+  if (error) return fail(Errc::io_failed, "vault: cannot remove a wrap: " + error.message());
+  return ok();
 }
 
 std::vector<GrantId> RecordStore::outgoing_grants() const {

@@ -20,6 +20,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -54,12 +55,13 @@ class RecordStore {
   static Result<RecordStore> open(std::string directory, StorageKeys keys);
 
   /// Stores a record durably. Returns: Errc::already_exists, Errc::io_failed.
-  Result<void> put(const SealedRecord& record);
-  /// Stores a received copy durably. Storing the same copy again succeeds; a damaged one is
-  /// replaced. The caller has checked the copy against the commitment on the chain.
+  Result<void> put(const SealedRecord& record) { return put({&record, 1}); }
+  /// The same for several, which share their syncs.
+  Result<void> put(std::span<const SealedRecord> records);
+  /// Stores received copies durably. Storing the same copy again succeeds; a damaged one is
+  /// replaced. The caller has checked the copies against their commitments on the chain.
   /// Returns: Errc::io_failed.
-  Result<void> put_received(const contracts::RecordRef& record, BytesView ciphertext,
-                            BytesView wrap_content);
+  Result<void> put_received(std::span<const SealedRecord> records);
 
   /// Writes the marker and removes ciphertext and key, durably. Can be repeated after a crash. Only
   /// put_received() brings the version back. Returns: Errc::io_failed.
@@ -99,7 +101,7 @@ class RecordStore {
   Result<Bytes> outgoing(const GrantId& grant) const;
   /// True if a wrap file exists. outgoing() reports whether it can be read.
   bool has_outgoing(const GrantId& grant) const;
-  /// Removes a wrap durably. A missing wrap is no error. Returns: Errc::io_failed.
+  /// A missing wrap is no error. A power failure can bring it back. Returns: Errc::io_failed.
   Result<void> erase_outgoing(const GrantId& grant);
   /// All grants that have a wrap here, ascending.
   std::vector<GrantId> outgoing_grants() const;
@@ -108,15 +110,12 @@ class RecordStore {
   RecordStore(std::string directory, StorageKeys keys);
   /// The canonical WrapContent. Returns: the errors of check().
   Result<crypto::Secret> wrap_content(const contracts::RecordRef& record) const;
-  /// Requires: the caller holds writing_, and the record does not exist.
-  Result<void> put_files(const contracts::RecordRef& record, BytesView ciphertext,
-                         BytesView wrap_content);
   std::string path_of(const contracts::RecordRef& record, const char* suffix) const;
   std::string outgoing_path(const GrantId& grant) const;
 
   std::string directory_;
   StorageKeys keys_;
-  std::unique_ptr<std::mutex> writing_;  // serialises writes to records/, see put_files()
+  std::unique_ptr<std::mutex> writing_;  // serialises writes to records/
 };
 
 }  // namespace baolian::vault

@@ -47,8 +47,8 @@ Result<Delivery> ReleaseGate::deliver(const CertifiedOperation& release, const G
   return Delivery{{}, release, *std::move(wrap), std::move(ciphertext)};
 }
 
-Result<void> ReleaseGate::accept(const Delivery& delivery, const GrantFacts& grant,
-                                 const TrustRoot& trust) {
+Result<SealedRecord> ReleaseGate::accept(Delivery delivery, const GrantFacts& grant,
+                                         const TrustRoot& trust) const {
   TRY(const contracts::RecordsRelease content,
       applied_release(delivery.release, grant.grant, trust));
   if (content.wrap_hash != delivery_hash(delivery.sealed_wrap) ||
@@ -56,9 +56,10 @@ Result<void> ReleaseGate::accept(const Delivery& delivery, const GrantFacts& gra
     return not_proved("the release names other bytes");
   }
   if (content.commitment != grant.commitment) return not_proved("the release names another record");
-  TRY(const crypto::Secret wrap, crypto::open_sealed(own_key_, delivery.sealed_wrap));
+  TRY(crypto::Secret wrap, crypto::open_sealed(own_key_, delivery.sealed_wrap));
   TRY(check_record(grant.record, grant.commitment, delivery.ciphertext, wrap.view()));
-  return store_.put_received(grant.record, delivery.ciphertext, wrap.view());
+  return SealedRecord{grant.record, std::move(delivery.ciphertext), std::move(wrap),
+                      grant.commitment};
 }
 
 }  // namespace baolian::vault

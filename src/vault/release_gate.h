@@ -3,7 +3,7 @@
 ///
 /// Custodian: prepare() makes the sealed wrap and stores it durably, before the release operation
 /// names its hash. deliver() returns wrap and ciphertext only for the certified operation, and
-/// always the same bytes. Reader: accept() checks all hashes before it stores anything.
+/// always the same bytes. Reader: accept() checks all hashes.
 #pragma once
 
 #include "contracts/operations.h"
@@ -62,11 +62,12 @@ class ReleaseGate {
   /// Custodian: true if a wrap that prepare() made still exists.
   bool has_prepared(const GrantId& grant) const { return store_.has_outgoing(grant); }
 
-  /// Reader: checks a delivery against the grant and stores the copy.
+  /// Reader: checks a delivery against the grant. The copy is for RecordStore::put_received().
   /// Returns: Errc::no_certified_release, Errc::cannot_open, Errc::bad_commitment or
   /// Errc::wrong_record_version if the delivery does not match the commitment (then submit a
   /// receive with result mismatch).
-  Result<void> accept(const Delivery& delivery, const GrantFacts& grant, const TrustRoot& trust);
+  Result<SealedRecord> accept(Delivery delivery, const GrantFacts& grant,
+                              const TrustRoot& trust) const;
 
   /// Custodian: removes the wrap after it was received or has expired. If that fails, the grant
   /// stays in RecordStore::outgoing_grants(), and the next sweep tries again.

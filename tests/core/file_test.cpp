@@ -67,7 +67,8 @@ TEST_CASE("file: staged files get their names in order, and leave nothing else",
   const File old(as_bytes("old"));
   const std::string folder = files::directory_of(old.path());
   const auto create = [&](const std::string& first, const std::string& second) {
-    files::StagedFiles staged({{folder + first, as_bytes("1")}, {folder + second, as_bytes("2")}});
+    files::StagedFiles staged(
+        {{folder + first, as_bytes("1")}, {folder + second, as_bytes("2"), true}});
     CHECK_FALSE(fs::exists(folder + second));
     return staged.create();
   };

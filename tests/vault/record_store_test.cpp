@@ -164,12 +164,27 @@ TEST_CASE("another storage key or a later one opens nothing", "[vault][store]") 
   CHECK(error_of(later_key->check(sealed.record, sealed.commitment)) == Errc::cannot_open);
 }
 
+TEST_CASE("many records are stored together, or none if one of them is here", "[vault][store]") {
+  Vault vault(22);
+  std::vector<SealedRecord> all;
+  for (std::uint8_t i = 1; i <= 40; ++i) all.push_back(sealed_record(i));
+  REQUIRE(vault.store->put(all.back()).has_value());
+  CHECK(error_of(vault.store->put(all)) == Errc::already_exists);
+  CHECK(files::names_in(vault.directory.path() + "/vault/records", "")->size() == 2);
+  REQUIRE(vault.store->put(std::span(all).first(20)).has_value());
+  // Two claims can bring one bill.
+  const SealedRecord& twice = all[30];
+  all.push_back({twice.record, twice.ciphertext, crypto::Secret::copy_of(twice.wrap_content.view()),
+                 twice.commitment});
+  REQUIRE(vault.store->put_received(all).has_value());
+  for (const SealedRecord& one : all)
+    CHECK(vault.store->check(one.record, one.commitment).has_value());
+}
+
 TEST_CASE("a received copy stays, and a damaged one is replaced", "[vault][store]") {
   Vault vault(22);
   const auto sealed = sealed_record(1);
-  const auto put = [&] {
-    return vault.store->put_received(sealed.record, sealed.ciphertext, sealed.wrap_content.view());
-  };
+  const auto put = [&] { return vault.store->put_received({&sealed, 1}); };
   REQUIRE(put().has_value());
   const Bytes key_file = file_bytes(file_of(vault, sealed.record, ".key"));
   REQUIRE(put().has_value());

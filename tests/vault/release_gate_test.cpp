@@ -34,24 +34,19 @@ Errc deliver_changed(Release& release, const std::function<void(CertifiedOperati
 Errc accept_changed(Release& release, const std::function<void(Delivery&)>& change) {
   Delivery delivery = release.deliver();
   change(delivery);
-  const Errc error =
-      error_of(release.reader.gate->accept(delivery, release.grant, release.validators.trust()));
-  CHECK_FALSE(release.reader.store->contains(release.grant.record));
-  return error;
+  return error_of(release.reader.gate->accept(delivery, release.grant, release.validators.trust()));
 }
 
 TEST_CASE("a certified release brings the record to the reader", "[vault][gate]") {
   Release release;
   const Delivery delivery = release.deliver();
-  REQUIRE(
-      release.reader.gate->accept(delivery, release.grant, release.validators.trust()).has_value());
+  const auto copy =
+      release.reader.gate->accept(delivery, release.grant, release.validators.trust()).value();
+  REQUIRE(release.reader.store->put_received({&copy, 1}).has_value());
   const auto opened = test::open_recorded(release.reader, release.validators, release.grant.record,
                                           release.grant.commitment);
   REQUIRE(opened.has_value());
   CHECK(to_bytes(opened->view()) == release.plaintext);
-  // The key at rest is the reader's own: the same delivery again changes nothing.
-  CHECK(
-      release.reader.gate->accept(delivery, release.grant, release.validators.trust()).has_value());
   const auto decoded = decode<Delivery>(encode(delivery));
   REQUIRE(decoded.has_value());
   CHECK(encode(*decoded) == encode(delivery));
@@ -215,7 +210,6 @@ TEST_CASE("a release of another grant is no release of this one", "[vault][gate]
         Errc::no_certified_release);
   CHECK(error_of(second_reader.gate->accept(delivery, release.grant, release.validators.trust())) ==
         Errc::cannot_open);
-  CHECK_FALSE(second_reader.store->contains(release.grant.record));
 }
 
 TEST_CASE("a received or expired grant gives nothing more, also after preparing again",
@@ -314,9 +308,7 @@ TEST_CASE("a reader refuses a certified wrap whose parts do not match", "[vault]
     auto content = decode<WrapContent>(release.sealed.wrap_content.view()).value();
     change(content);
     const Delivery delivery = release.deliver_wrap(encode(content), release.sealed.ciphertext);
-    const Errc error = error_of(release.reader.gate->accept(delivery, release.grant, trust));
-    CHECK_FALSE(release.reader.store->contains(release.grant.record));
-    return error;
+    return error_of(release.reader.gate->accept(delivery, release.grant, trust));
   };
   CHECK(refused([](auto& w) { w.salt.bytes[0] ^= 1; }) == Errc::bad_commitment);
   CHECK(refused([](auto& w) { w.plaintext_hash.bytes[0] ^= 1; }) == Errc::bad_commitment);
@@ -360,7 +352,6 @@ TEST_CASE("a custodian cannot give two readers two texts of one record", "[vault
                                        release.grant, release.validators.trust());
   };
   CHECK(error_of(accept(two.second)) == Errc::bad_commitment);
-  CHECK_FALSE(release.reader.store->contains(record));
   CHECK(accept(two.first).has_value());
 }
 

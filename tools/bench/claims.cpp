@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <chrono>
-#include <thread>
 
 #include "contracts/calendar.h"
 #include "crypto/random.h"
@@ -17,7 +16,7 @@ constexpr auto kClaimAgainAfter = std::chrono::milliseconds(20);
 /// A claim that is not paid after this counts as dropped.
 constexpr std::uint64_t kClaimGiveUpUs = 60'000'000;
 
-/// A finished stay with one invoice. The stays of a person follow each other, by `turn`: an
+/// The entries of a finished stay with one invoice. The stays of a person follow each other, by `turn`: an
 /// adjuster would have to decide on those that overlap.
 json stay(const std::string& person, const std::string& number, const std::string& day,
           std::uint64_t turn) {
@@ -26,7 +25,8 @@ json stay(const std::string& person, const std::string& number, const std::strin
                        second % 60);
   };
   const std::uint64_t start = turn % 86'000 + 1;
-  const json reference = {{"reference", "urn:uuid:p"}};
+  const auto url = [&](const char* kind) { return "urn:uuid:" + number + kind; };
+  const json reference = {{"reference", url("p")}};
   const json amount = {{"value", 100.25}, {"currency", "CNY"}};
   // The patient paid all of it: a bill that does not say so waits for a paper.
   const json cash = {{"url", "cash"}, {"valueMoney", amount}};
@@ -34,10 +34,10 @@ json stay(const std::string& person, const std::string& number, const std::strin
                         {"extension", json::array({cash})}};
   const json patient = {
       {"resourceType", "Patient"},
-      {"id", "p"},
+      {"id", "patient-" + number},
       {"identifier", {{{"system", "urn:oid:2.16.156.10011.1.3"}, {"value", person}}}}};
   const json encounter = {{"resourceType", "Encounter"},
-                          {"id", "e"},
+                          {"id", "stay-" + number},
                           {"status", "finished"},
                           {"class", {{"code", "IMP"}}},
                           {"subject", reference},
@@ -53,15 +53,12 @@ json stay(const std::string& person, const std::string& number, const std::strin
                         {"total", amount},
                         {"item",
                          {{{"sequence", 1},
-                           {"encounter", {{{"reference", "urn:uuid:e"}}}},
+                           {"encounter", {{{"reference", url("e")}}}},
                            {"productOrService", {{"text", "bed"}}},
                            {"net", amount}}}}};
-  return {{"resourceType", "Bundle"},
-          {"type", "collection"},
-          {"entry",
-           {{{"fullUrl", "urn:uuid:p"}, {"resource", patient}},
-            {{"fullUrl", "urn:uuid:e"}, {"resource", encounter}},
-            {{"fullUrl", "urn:uuid:c"}, {"resource", invoice}}}}};
+  return {{{"fullUrl", url("p")}, {"resource", patient}},
+          {{"fullUrl", url("e")}, {"resource", encounter}},
+          {{"fullUrl", url("c")}, {"resource", invoice}}};
 }
 
 /// The entry of the story in which this event stands; null if there is none yet.
@@ -77,34 +74,45 @@ const json* entry_with(const json& entries, std::string_view event) {
 Result<std::uint64_t> Claims::prepare() {
   for (Insurer& insurer : insurers_) TRY(publish_product(insurer));
   TRY(enrol_all(insurers_, persons_, settings_.subjects));
+  for (const Holder& registrar : registrars_) TRY(feeds_.emplace_back(registrar).start());
   return settings_.subjects;
 }
 
-/// Reports a stay never reported before; none if no claim was filed.
+/// Reports stays never reported before; none if one of them got no claim.
 std::optional<Claims::Followed> Claims::report(Crew& crew, Caller& caller, std::uint64_t due_us,
                                                Tally& tally) {
-  const std::uint64_t number = next_stay_++;
+  json entries = json::array();
+  for (std::size_t i = 0; i < settings_.stays_per_call; ++i) {
+    const std::uint64_t number = next_stay_++;
+    const json one =
+        stay(persons_.number(number % settings_.subjects), crypto::random_id<RequestId>().hex(),
+             contracts::civil_date_text(insurers_.front().today), number / settings_.subjects);
+    entries.insert(entries.end(), one.begin(), one.end());
+  }
   const std::string body =
-      stay(persons_.number(number % settings_.subjects), crypto::random_id<RequestId>().hex(),
-           contracts::civil_date_text(insurers_.front().today), number / settings_.subjects)
-          .dump();
+      json{{"resourceType", "Bundle"}, {"type", "collection"}, {"entry", entries}}.dump();
   const double late_ms = static_cast<double>(crew.elapsed_us() - due_us) / 1000;
   const double due_ms = static_cast<double>(cli::now_ms().value) - late_ms;
   const auto answer = caller.post("/v1/discharges", body, crew, due_us + kClaimGiveUpUs,
                                   kClaimAgainAfter, tally, "application/fhir+json");
   if (!answer) ++tally.dropped;
   if (!answer || !answer->has_value()) return std::nullopt;
-  const json& discharge = answer->value().body["discharges"].at(0);
-  if (discharge.value("outcome", "") != "filed") {
-    ++tally.rejected;
-    tally.problem = discharge.dump();
-    return std::nullopt;
+  Followed out{due_us, due_ms, {}};
+  for (const json& discharge : answer->value().body["discharges"]) {
+    if (discharge.value("outcome", "") != "filed") {
+      ++tally.rejected;
+      tally.problem = discharge.dump();
+      return std::nullopt;
+    }
+    out.claims.push_back(discharge["claims"].at(0)["claim"].get<std::string>());
   }
-  return Followed{due_us, due_ms, discharge["claims"].at(0)["claim"].get<std::string>(),
-                  discharge["height"].get<std::uint64_t>()};
+  return out;
 }
 
-void Claims::note(const Followed& claim, const json& entries) {
+void Claims::note(Caller& caller, const Followed& claim) {
+  const auto answer = caller.request("GET", "/v1/claims/" + claim.claims.back() + "/timeline");
+  if (!answer || !answer->is_ok()) return;
+  const json& entries = answer->body["entries"];
   Story story{.due_us = claim.due_us};
   constexpr std::array<std::string_view, kStages> kEvents = {"filed", "opened", "claim_decided",
                                                              "claim_paid"};
@@ -116,40 +124,25 @@ void Claims::note(const Followed& claim, const json& entries) {
   stories_.push_back(story);
 }
 
-/// False if the claim was not paid in time.
-bool Claims::follow(Crew& crew, Caller& caller, const Followed& claim, const std::string& node,
-                    Tally& tally) {
-  std::uint64_t certified = claim.height;  // of the node, at least
-  while (crew.elapsed_us() < claim.due_us + kClaimGiveUpUs) {
-    const auto answer = caller.request(
-        "GET", fmt::format("/v1/claims/{}/timeline?min_height={}", claim.target, certified));
-    if (!answer || !answer->is_ok()) {
-      tally.problem = problem_of(answer);
-      std::this_thread::sleep_for(kClaimAgainAfter);
-      continue;
-    }
-    const json& entries = answer->body["entries"];
-    const json* end = entry_with(entries, "claim_paid");
-    const std::uint64_t paid_at = end == nullptr ? 0 : (*end)["height"].get<std::uint64_t>();
-    if (end != nullptr && paid_at <= certified) {
-      crew.count(tally, claim.due_us, 1, 1);
-      tally.places.push_back({node, Height{paid_at}, (*end)["leaf"].get<std::uint32_t>()});
-      note(claim, entries);
-      return true;
-    }
-    certified = end != nullptr ? paid_at : certified + 1;
-  }
-  return false;
-}
-
 Result<void> Claims::run_client(Crew& crew, std::size_t number, Tally& tally) {
-  const Holder& registrar = registrars_[number % registrars_.size()];
-  Caller caller(registrar);
+  const std::size_t hospital = number % registrars_.size();
+  Caller caller(registrars_[hospital]);
   while (const auto due_us = crew.next_due_us()) {
     const auto claim = report(crew, caller, *due_us, tally);
-    if (!claim || follow(crew, caller, *claim, registrar.node, tally)) continue;
-    ++tally.dropped;
-    tally.problem = "a claim was not paid within 60 s: " + claim->target;
+    if (!claim) continue;
+    std::optional<Place> paid;
+    for (const std::string& id : claim->claims) {
+      paid = feeds_[hospital].wait(id, std::chrono::microseconds(kClaimGiveUpUs));
+      if (paid) continue;
+      ++tally.dropped;
+      tally.problem = "a claim was not paid within 60 s: " + id;
+      break;
+    }
+    if (!paid) continue;
+    crew.count(tally, *due_us, static_cast<std::uint32_t>(claim->claims.size()),
+               claim->claims.size());
+    tally.places.push_back(*paid);
+    if (number == 0) note(caller, *claim);
   }
   return ok();
 }

@@ -70,6 +70,8 @@ Result<void> check(const Settings& settings) {
            workload + " has --rate"},
       {workload != "enrolment" && settings.persons_per_call != plain.persons_per_call,
        "--persons-per-call is for --workload enrolment"},
+      {workload != "paid" && settings.stays_per_call != plain.stays_per_call,
+       "--stays-per-call is for --workload paid"},
       {is_api && workload != "gateway" && has_fault,
        workload + " needs the insurers' nodes, which --fault slows down or ends"},
       {is_api && settings.tx_per_call != 1, workload + ": the nodes sign; leave out --tx-per-call"},
@@ -85,7 +87,7 @@ Result<void> check(const Settings& settings) {
            settings.ops_per_tx > ledger::kOperationsMax || settings.tx_per_call == 0 ||
            settings.tx_per_call > node::kSignedTransactionsMax || settings.clients == 0 ||
            settings.persons_per_call == 0 || settings.persons_per_call > kPersonsPerCallMax ||
-           settings.duration_s == 0 || settings.subjects == 0,
+           settings.stays_per_call == 0 || settings.duration_s == 0 || settings.subjects == 0,
        "a number is out of its range; see --help"},
       {settings.compacts && has_curve, "--compact weighs one load; leave out --curve"},
       {(settings.compacts || has_curve) && compares_loads,
@@ -191,7 +193,8 @@ double calls_per_s(const Settings& settings, const Site& site) {
   if (settings.workload == "enrolment") {
     return settings.rate_per_s / static_cast<double>(settings.persons_per_call);
   }
-  if (site.api_work != nullptr) return settings.rate_per_s;
+  if (site.api_work != nullptr)
+    return settings.rate_per_s / static_cast<double>(settings.stays_per_call);
   return settings.rate_per_s / static_cast<double>(settings.ops_per_tx * settings.tx_per_call);
 }
 

@@ -44,6 +44,7 @@ struct Settings {
   std::size_t ops_per_tx = 100;
   std::size_t tx_per_call = 1;
   std::size_t persons_per_call = 1000;  ///< enrolment
+  std::size_t stays_per_call = 1;       ///< paid
   std::size_t clients = 48;  ///< calls under way at most, each on a connection of its own
   double rate_per_s = 0;     ///< operations a second (open loop); 0: each client as fast as it can
   double background_rate = 0;  ///< readings a second beside a workload through the JSON API

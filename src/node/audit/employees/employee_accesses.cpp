@@ -80,7 +80,10 @@ class EmployeeSearch {
     const TimeMs from = std::max(begin, window_.from);
     const TimeMs to = std::min(end, window_.to);
     if (!who_.member || from >= to) return end;
-    const AccessList list = accesses_of(services_.chain, logs_, from, to, kEntriesMax);
+    AccessList list{.rows = {}, .more_from = from};
+    // One moment can have more entries than a page.
+    for (std::size_t limit = audit::kEmployeePageRows; list.more_from == from; limit *= 2)
+      list = accesses_of(services_.chain, logs_, from, to, limit);
     // A request comes again with each day that has one of its steps. It counts on the first such
     // day of the period, which may be on another page.
     std::optional<AccessList> earlier;

@@ -12,8 +12,8 @@
 namespace baolian::node::audit {
 
 /// No index has the employee, so a page ends after this time, or soon after these rows.
-inline constexpr std::uint64_t kEmployeePageMs = 3'000;
-inline constexpr std::size_t kEmployeePageRows = 10'000;
+inline constexpr std::uint64_t kEmployeePageMs = 500;
+inline constexpr std::size_t kEmployeePageRows = 5'000;
 
 /// Without `institution`, an authority searches all institutions.
 /// Returns: Errc::not_found; Errc::bad_argument if several fit; Errc::not_authorized.

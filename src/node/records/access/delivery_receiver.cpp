@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ranges>
 #include <utility>
 
 #include "contracts/operations.h"
@@ -22,6 +23,9 @@ constexpr std::uint64_t kWarnAgainMs = 3'600'000;
 /// Of one sender. Further early parts are dropped, and sent again after half a second.
 constexpr std::size_t kEarlyPartsMax = 16;
 constexpr std::size_t kEarlyBytesMax = 64 * 1024;
+/// More records, or a larger one, are stored at once.
+constexpr std::size_t kArrivedMax = 32;
+constexpr std::size_t kArrivedBytesMax = 256 * 1024;
 
 }  // namespace
 
@@ -35,7 +39,13 @@ DeliveryReceiver::DeliveryReceiver(const Services& services, vault::ReleaseGate&
       }),
       task_(services.reconciler,
             {.name = "incoming_records", .concurrency = kEventLoop, .from = StartPhase::recovered},
-            [this] { return reconcile(); }) {
+            [this] { return reconcile(); }),
+      storing_(services.reconciler,
+               {.name = "arrived_records",
+                .concurrency = kEventLoop,
+                .from = StartPhase::started,
+                .in_upgrade_mode = true},
+               [this] { return store_arrived(); }) {
   services.peers.listen<DeliveryPart>(any_institution,
                                       std::bind_front(&DeliveryReceiver::on_part, this));
   services.peers.listen<NameOfBill>(
@@ -80,7 +90,7 @@ bool DeliveryReceiver::has_room(const InstitutionId& from) {
   return false;
 }
 
-/// Stores and confirms a delivery when its last part arrives.
+/// Checks a delivery when its last part arrives.
 void DeliveryReceiver::on_part(const InstitutionId& from, DeliveryPart part) {
   task_.wake_at(services_.clock() + kDeliveryStepMs);
   const GrantId grant = part.grant;
@@ -90,7 +100,8 @@ void DeliveryReceiver::on_part(const InstitutionId& from, DeliveryPart part) {
       parts.push_back(std::move(part));
     return;
   }
-  if (accepted_.contains(grant)) return confirm(grant);
+  if (accepted_.contains(grant)) return confirm(accepted_.at(grant));
+  if (std::ranges::contains(arrived_for_, grant, &contracts::RecordsReceive::grant)) return;
   std::optional<Bytes> whole;
   {
     const std::lock_guard lock(mutex_);
@@ -142,7 +153,7 @@ void DeliveryReceiver::accept(const InstitutionId& from, const GrantId& grant, c
   }
   auto delivery = decode<vault::Delivery>(bytes);
   if (!delivery) return;
-  const auto accepted = gate_.accept(*delivery, view->facts, services_.trust());
+  auto accepted = gate_.accept(*std::move(delivery), view->facts, services_.trust());
   if (!accepted && accepted.error().code == Errc::cannot_open && lacks_new_key()) {
     spdlog::warn("a record cannot be opened before this node is restarted with its new keys");
     return;
@@ -154,21 +165,41 @@ void DeliveryReceiver::accept(const InstitutionId& from, const GrantId& grant, c
     shares_.add(from, bytes.size());
     content.commitment = view->facts.commitment;
     content.result = contracts::ReceiveResult::ok;
+    arrived_.push_back(*std::move(accepted));
+    arrived_for_.push_back(content);
+    if (arrived_.size() < kArrivedMax && bytes.size() < kArrivedBytesMax) return storing_.wake();
+    store_arrived();
   } else if (accepted.error().code == Errc::bad_commitment ||
              accepted.error().code == Errc::cannot_open ||
              accepted.error().code == Errc::wrong_record_version) {
     content.result = contracts::ReceiveResult::mismatch;
-  } else {
-    return;  // an error of this node or of the proof, not of the record
+    confirm(content);
+  }  // any other is an error of this node or of the proof, not of the record
+}
+
+/// After an error the custodians send their records again.
+Next DeliveryReceiver::store_arrived() {
+  std::vector<vault::SealedRecord> records;
+  std::vector<contracts::RecordsReceive> receipts;
+  for (auto [record, receipt] : std::views::zip(arrived_, arrived_for_)) {
+    // An erasure may have ended the grant meanwhile.
+    const auto grant = contracts::find_grant(services_.state(), receipt.grant);
+    if (!grant || grant->phase != contracts::GrantPhase::released) continue;
+    records.push_back(std::move(record));
+    receipts.push_back(receipt);
   }
-  if (accepted_.size() >= kFinishedMax) accepted_.clear();
-  accepted_[grant] = content;
-  confirm(grant);
+  arrived_.clear();
+  arrived_for_.clear();
+  if (!services_.records.put_received(records)) return Next::done();
+  for (const contracts::RecordsReceive& one : receipts) confirm(one);
+  return Next::done();
 }
 
 /// No retry here: the custodian sends the delivery, or its first part, again until it is confirmed.
-void DeliveryReceiver::confirm(const GrantId& grant) {
-  const contracts::RecordsReceive& content = accepted_.at(grant);
+void DeliveryReceiver::confirm(contracts::RecordsReceive content) {
+  const GrantId& grant = content.grant;
+  if (accepted_.size() >= kFinishedMax) accepted_.clear();
+  accepted_[grant] = content;
   IdempotentSubmission step{"receive", contracts::id_cast<Hash>(grant)};
   if (content.result == contracts::ReceiveResult::ok) {
     step.followed_by = reading_with_receipt(services_, grant);

@@ -46,7 +46,8 @@ class DeliveryReceiver {
   bool lacks_new_key() const;
   bool has_room(const InstitutionId& from);
   void accept(const InstitutionId& from, const GrantId& grant, const Bytes& delivery);
-  void confirm(const GrantId& grant);
+  Next store_arrived();
+  void confirm(contracts::RecordsReceive content);
 
   const Services& services_;
   vault::ReleaseGate& gate_;
@@ -55,13 +56,17 @@ class DeliveryReceiver {
   StorageShares shares_;
   std::map<InstitutionId, std::vector<DeliveryPart>> early_;  ///< came before their release
   std::uint64_t warned_at_ms_ = 0;
-  /// Checked deliveries whose confirmation is not on the chain yet.
+  /// Checked deliveries that wait to be stored together.
+  std::vector<vault::SealedRecord> arrived_;
+  std::vector<contracts::RecordsReceive> arrived_for_;
+  /// Stored deliveries whose confirmation is not on the chain yet.
   std::map<GrantId, contracts::RecordsReceive> accepted_;
   mutable std::mutex mutex_;  // guards the next two members
   IncomingDeliveries incoming_;
   std::map<GrantId, contracts::ReceiveResult> finished_;
   Progress receipts_;
   Task task_;
+  Task storing_;
 };
 
 }  // namespace baolian::node

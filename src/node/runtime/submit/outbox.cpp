@@ -84,6 +84,7 @@ Result<std::unique_ptr<Outbox>> Outbox::open(const std::string& path) {
 }
 
 void Outbox::index(const OutboxRecord& record) {
+  const MutexLock lock(mutex_);
   const auto number = static_cast<std::uint32_t>(sent_.size());
   if (!record.request_ids.empty()) {
     sent_.push_back({record.tx_id, record.sender, record.nonce, record.expires_at});
@@ -99,16 +100,15 @@ void Outbox::index(const OutboxRecord& record) {
 
 void Outbox::append(const std::vector<OutboxRecord>& records) {
   Bytes out;
-  for (const auto& record : records) {
-    append_framed(out, record);
-    index(record);
-  }
+  for (const auto& record : records) append_framed(out, record);
   if (!files::write_all(file_.value(), out)) die("cannot write");
   if (::fdatasync(file_.value()) != 0) die("cannot sync");
   size_bytes_ += out.size();
+  for (const auto& record : records) index(record);
 }
 
 std::optional<OutboxPlace> Outbox::find(const RequestId& request) const {
+  const MutexLock lock(mutex_);
   const auto found = places_.find(request);
   if (found == places_.end()) return std::nullopt;
   const Sent& sent = sent_[found->second.sent];
@@ -155,8 +155,9 @@ Result<void> Outbox::compact(Limits limits) {
   TRY(file_, write_anew(path_, kept));
   size_bytes_ = kept.size();
   compact_bytes_ = kept.size();
-  sent_ = std::move(fresh.sent_);
-  places_ = std::move(fresh.places_);
+  const MutexLock lock(mutex_);
+  sent_.swap(fresh.sent_);
+  places_.swap(fresh.places_);
   return ok();
 }
 

@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "core/file.h"
+#include "core/mutex.h"
 #include "node/runtime/submit/outbox_record.h"
 
 namespace baolian::node {
@@ -34,7 +35,7 @@ struct OutboxPlace {
   RequestContent content;  ///< declared for the request id; zeros: unknown
 };
 
-/// Threads: not safe for concurrent use; the submitter serializes all calls.
+/// Threads: find() on any thread; it never waits for the disk. All other calls one at a time.
 class Outbox {
  public:
   /// Reads the file, or creates it. Returns: Errc::io_failed, Errc::log_corrupt.
@@ -84,6 +85,7 @@ class Outbox {
   files::Descriptor file_;
   std::size_t size_bytes_ = 0;
   std::size_t compact_bytes_ = 0;  ///< file size after the last compact()
+  mutable Mutex mutex_;            ///< held to change the next two, and by find()
   std::deque<Sent> sent_;
   std::map<RequestId, Place> places_;
   std::map<PublicKey, Nonce> next_nonces_;

@@ -129,7 +129,6 @@ Submitter::~Submitter() { stop(); }
 void Submitter::start() {
   const TimeMs now = ports_.clock();
   {
-    const MutexLock outbox_lock(outbox_mutex_);
     const MutexLock lock(mutex_);
     const auto newest = chain_.header(chain_.certified_height());
     std::optional<InFlight> last_expired;
@@ -309,9 +308,7 @@ Result<void> Submitter::accept(Job& job) {
     return fail(Errc::limit_exceeded,
                 "the operations do not fit into one transaction; divide them");
   }
-  // Hold both locks: an id is removed from `unsent_` only after it is in the outbox, so that one of
-  // them always has it.
-  const MutexLock outbox_lock(outbox_mutex_);
+  // An id is removed from `unsent_` only after it is in the outbox, so one of them always has it.
   const MutexLock lock(mutex_);
   std::set<RequestId> own;
   for (const auto& operation : job.operations) {
@@ -443,7 +440,7 @@ void Submitter::run() {
 }
 
 /// Runs only on the submitter's thread, so that transactions are sent in the order of their nonces.
-/// Holds no lock but outbox_mutex_ while it writes to disk.
+/// Holds no lock while it writes to disk.
 void Submitter::send_jobs(std::vector<Job> jobs) {
   const crypto::Signer& signer = *jobs.front().signer;
   const ChainClock::Reading now = read_clocks();
@@ -466,7 +463,6 @@ void Submitter::send_jobs(std::vector<Job> jobs) {
     }
   }
   {
-    const MutexLock outbox_lock(outbox_mutex_);
     const MutexLock lock(mutex_);
     body.nonce = next_nonce(body.sender);
     nonces_[body.sender] = body.nonce.next();
@@ -478,10 +474,7 @@ void Submitter::send_jobs(std::vector<Job> jobs) {
   record.expires_at = transaction.body.expires_at;
   record.transaction = encode(transaction);
   flight.hash = ledger::tx_hash(record.transaction);
-  {
-    const MutexLock lock(outbox_mutex_);
-    outbox_->append({record});
-  }
+  outbox_->append({record});
   const MutexLock lock(mutex_);
   for (const auto& request : record.request_ids) unsent_.erase(request);
   add_flight(std::move(flight));
@@ -755,7 +748,6 @@ Error Submitter::never_executed(const OutboxPlace& place) const {
 /// Uses certified block time, which does not depend on this machine's clock.
 void Submitter::compact_outbox_if_due() {
   const auto newest = chain_.header(chain_.certified_height());
-  const MutexLock lock(outbox_mutex_);
   if (!newest || !outbox_->is_compaction_due()) return;
   const std::uint64_t now = newest->timestamp.value;
   const TimeMs forgotten{now - std::min(now, config_.request_ids_kept_ms)};
@@ -766,7 +758,6 @@ void Submitter::compact_outbox_if_due() {
 Result<OperationOutcome> Submitter::outcome_of(const RequestId& request) const {
   OutboxPlace place;
   {
-    const MutexLock outbox_lock(outbox_mutex_);
     const MutexLock lock(mutex_);
     const std::optional<OutboxPlace> found = outbox_->find(request);
     if (!found && unsent_.contains(request)) {

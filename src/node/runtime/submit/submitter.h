@@ -192,7 +192,7 @@ class Submitter {
   InFlight remove_flight(std::map<TxId, InFlight>::iterator at) REQUIRES(mutex_);
   void send_due(std::uint64_t now_ms);
   std::vector<Answer> take_late(TimeMs now);
-  Nonce next_nonce(const PublicKey& sender) REQUIRES(outbox_mutex_, mutex_);
+  Nonce next_nonce(const PublicKey& sender) REQUIRES(mutex_);
   std::vector<TxId> executed_up_to(Height height);
   void resolve(const TxId& id);
   void expire(TimeMs block_time);
@@ -211,8 +211,7 @@ class Submitter {
   Config config_;
   Ports ports_;
   const ledger::Chain& chain_;
-  mutable Mutex outbox_mutex_;  // held during fsync: never wait for it with mutex_ held
-  std::unique_ptr<Outbox> outbox_ PT_GUARDED_BY(outbox_mutex_);
+  std::unique_ptr<Outbox> outbox_;  // only the submitter's thread changes it
   mutable Mutex mutex_;
   ConditionVariable wake_;
   ConditionVariable resolved_;  // for wait_for_unanswered() and wait_until()

@@ -184,8 +184,9 @@ void place_bill(const Services& services, const contracts::RecordRef& record) {
   for (auto& [key, bill] : *rows) {
     const bool is_taken =
         bill.number == record.version && key.second == registered->version.commitment;
-    const auto stored =
-        is_taken ? services.records.put_received(record, bill.ciphertext, bill.wrap_content) : ok();
+    const vault::SealedRecord sealed{record, std::move(bill.ciphertext),
+                                     crypto::Secret::copy_of(bill.wrap_content), key.second};
+    const auto stored = is_taken ? services.records.put_received({&sealed, 1}) : ok();
     crypto::wipe(bill.wrap_content);
     if (!stored) {
       spdlog::error("a corrected bill cannot be stored: {}", stored.error().context);

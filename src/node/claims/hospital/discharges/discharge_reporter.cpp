@@ -28,8 +28,8 @@
 namespace baolian::node {
 namespace {
 
-/// Of one file. Operations of other institutions wait for the block that has them.
-constexpr std::size_t kReportsInFlight = 2;
+/// Of one file; they share their syncs and their block. Other institutions wait for that block.
+constexpr std::size_t kReportsInFlight = 32;
 /// On a slow network more are in flight, so that all are sent this long before the client needs
 /// the answer.
 constexpr std::uint64_t kLastReportMs = 10'000;
@@ -523,17 +523,21 @@ Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
     const Locked& locked, std::vector<fhir::Discharge> discharges, const Source& source) {
   std::vector<Open> open(discharges.size());
   StaysOfFile others;
+  std::vector<Open*> unstored;
   for (const std::size_t i : order_of(discharges)) {
+    if (unstored.size() == kReportsInFlight) store_prepared(std::exchange(unstored, {}));
     Open& one = open[i];
     std::vector<BillFault> warnings = bill_warnings(services_, discharges[i].payload);
     const Hash bill = hashes_of(discharges[i].payload).bill;
     const Result<void> opened = open_one(locked, std::move(discharges[i]), source, others, one);
     one.bill = bill;
     one.outcome.warnings = std::move(warnings);
+    if (opened && !one.prepared.records.empty()) unstored.push_back(&one);
     if (opened) continue;
     one.is_settled = true;
     one.error = opened.error();
   }
+  store_prepared(unstored);
   return open;
 }
 

@@ -233,6 +233,7 @@ class DischargeReporter {
   Result<std::vector<Open>> prepare_all(const Locked& locked,
                                         std::vector<fhir::Discharge> discharges,
                                         const Source& source);
+  void store_prepared(const std::vector<Open*>& reports) const;
   std::string copy_message(const contracts::ClaimPayload& bill, const BillHashes& hashes,
                            const EncounterId& stay, const StaysOfFile& others) const;
   Result<Prepared> flag_late_correction(const EarlierReport& earlier,

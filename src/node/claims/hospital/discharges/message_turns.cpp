@@ -156,7 +156,7 @@ Result<void> DischargeReporter::store_message(const Source& source,
   TRY(link_unread_stays(services_, source.id, inbound.message, changes));
   if (read && inbound.message.awaits_end_mark())
     index_waiting_export(services_, source.id, read->discharges, changes);
-  services_.store.commit(std::move(changes));
+  services_.store.commit_later(std::move(changes));  // store_prepared() and handle() sync
   return ok();
 }
 

@@ -2,6 +2,7 @@
 #include "node/claims/hospital/discharges/prepared_report.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "claims/self_pay.h"
 #include "contracts/adjudication/report_check.h"
@@ -22,7 +23,6 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/refusal.h"
-#include "node/runtime/scheduling/thread_pool.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/tables.h"
@@ -95,15 +95,6 @@ void note_visit(const Services& services, const EncounterId& stay,
   services.store.commit_later(std::move(changes));
 }
 
-/// A patient may wait, so the syncs of the two records overlap.
-Result<void> put_together(const Services& services,
-                          const std::array<const vault::SealedRecord*, 2>& records) {
-  std::array<Result<void>, 2> stored = {ok(), ok()};
-  in_parallel(records.size(),
-              [&](std::size_t i) { stored[i] = services.records.put(*records[i]); });
-  return stored[0] ? stored[1] : stored[0];
-}
-
 }  // namespace
 
 /// The source bundle and the bill are two records. The report registers the bill. `amended`: the
@@ -114,7 +105,7 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
   contracts::ClaimPayload& payload = discharge.payload;
   contracts::ClaimsReport& report = out.report;
   const RecordRef bundle{crypto::random_id<RecordId>(), 1};
-  TRY(const vault::SealedRecord sealed_bundle,
+  TRY(vault::SealedRecord sealed_bundle,
       vault::seal_record(bundle, as_bytes(discharge.source_bundle)));
   out.stay.list_salt = crypto::new_salt();
   out.stay.records = {bundle};
@@ -142,7 +133,7 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
   if (!sealed) return std::move(sealed).error();
   report.payload = {bill.record, bill.version, kPayloadLevel, sealed->commitment};
   report.vault = services_.vault_member;
-  // Before the files: if the chain refuses the report, only these rows lead an erasure to them.
+  // If the chain refuses the report, only these rows lead an erasure to the files.
   Changes notes;
   notes.put(kSealedReports, {out.stay.encounter, {bundle.record, report.record_list}}, bill);
   // A transaction's life counts from the newest block if this node's clock is behind.
@@ -152,11 +143,27 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
             UncheckedReport{{}, bill, sealed->commitment, bundle.record, out.stay.person});
   keep_patient_name(services_, out.stay.encounter, bill, sealed->commitment,
                     {{}, out.stay.person, discharge.patient_name}, notes);
-  services_.store.commit(std::move(notes));
-  if (amended == nullptr) return put_together(services_, {&sealed_bundle, &*sealed});
-  TRY(services_.records.put(sealed_bundle));
-  keep_unplaced(services_, *sealed);
+  services_.store.commit_later(std::move(notes));
+  out.records.push_back(std::move(sealed_bundle));
+  amended == nullptr ? out.records.push_back(*std::move(sealed))
+                     : keep_unplaced(services_, *sealed);
   return ok();
+}
+
+/// Makes the rows of prepared reports durable, and then their files. None is sent after an error.
+void DischargeReporter::store_prepared(const std::vector<Open*>& reports) const {
+  std::vector<vault::SealedRecord> records;
+  for (Open* one : reports)
+    records.append_range(std::exchange(one->prepared.records, {}) | std::views::as_rvalue);
+  if (records.empty()) return;
+  services_.store.commit({});
+  const Result<void> stored = services_.records.put(records);
+  if (stored) return;
+  for (Open* one : reports) {
+    stores_.stays.forget(one->prepared.stay);
+    one->is_settled = true;
+    one->error = stored.error();
+  }
 }
 
 Result<void> DischargeReporter::add_filings(const contracts::EncounterState* amended,
@@ -251,7 +258,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   services_.store.commit_later(std::move(changes));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
   if (!earlier) stores_.claimants.keep_later(out.stay.encounter, out.stay.person);
-  stores_.stays.keep(out.stay);  // its sync makes the rows above durable
+  stores_.stays.keep(out.stay);
   // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
   if (out.amends || !stores_.claimants.find(out.stay.encounter))
     stores_.claimants.keep(out.stay.encounter, out.stay.person);

@@ -33,6 +33,7 @@ inline UnfiledEncounter stay_without_records(const EncounterId& id,
 struct DischargeReporter::Prepared {
   UnfiledEncounter stay;
   contracts::ClaimsReport report;
+  std::vector<vault::SealedRecord> records;   ///< until store_prepared()
   std::vector<ledger::Operation> operations;  // registrations first, the report last
   std::vector<std::string> problems;
   std::string note;                     ///< for the clerk, once the bill is reported

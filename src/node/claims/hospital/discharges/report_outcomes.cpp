@@ -107,6 +107,7 @@ void DischargeReporter::conclude_amendment(const Prepared& prepared, const ledge
   if (!amended) return;
   place_bill(services_, {prepared.report.payload.record, amended->payload_version});
   stores_.stays.keep(prepared.stay);  // it may have been taken for the stay of a refused report
+  services_.store.commit({});
   watch_stay(services_, prepared.stay.encounter);
   result.is_corrected = true;
   if (prepared.is_of_other_person) result.reversed = prepared.amends->state.invoices;

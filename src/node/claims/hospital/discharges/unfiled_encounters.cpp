@@ -42,7 +42,7 @@ void UnfiledEncounters::keep(const UnfiledEncounter& stay, Changes with) {
     with.put(kStaysOfPersons, {person, list}, Mark());
   const std::lock_guard lock(mutex_);
   if (!store_.has(kStays, list)) ++count_;
-  store_.commit(std::move(with));
+  store_.commit_later(std::move(with));
 }
 
 /// If a power failure undoes it, the next look at the stay does it again.

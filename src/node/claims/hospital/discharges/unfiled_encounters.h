@@ -34,7 +34,7 @@ class UnfiledEncounters {
   /// `store` outlives this object.
   UnfiledEncounters(const LocalStore& store, const vault::StorageKeys& key, SubjectsOf subjects);
 
-  /// The entry is durable when this returns.
+  /// The entry is durable with the next commit of the local store.
   void keep(const UnfiledEncounter& stay, Changes with = {});
   void forget(const UnfiledEncounter& stay, Changes with = {});
   /// Moves an entry to the stays whose claims are all filed. bring_back() can restore it until

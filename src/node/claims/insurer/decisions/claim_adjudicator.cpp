@@ -262,7 +262,10 @@ ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& store
           std::bind_front(&ClaimAdjudicator::reconcile, this)) {}
 
 /// Releasing the lock of a policy calls consider(), which needs all members.
-ClaimAdjudicator::~ClaimAdjudicator() { std::exchange(unsigned_, {}).clear(); }
+ClaimAdjudicator::~ClaimAdjudicator() {
+  std::exchange(unsigned_, {}).clear();
+  std::exchange(posted_, {}).clear();
+}
 
 /// After a stop nothing posts the unsigned decisions, so their locks stay held.
 Result<ClaimAdjudicator::LockedPolicy> ClaimAdjudicator::lock_policy(const PolicyId& policy) {
@@ -313,8 +316,8 @@ void ClaimAdjudicator::admit_waiting() {
   }
 }
 
-/// Decides an admitted claim, or posts a decision whose call has ended. ClaimWork plans the next
-/// attempt, and only one at a time.
+/// Decides an admitted claim, posts a decision whose call has ended, or takes the chain's answer.
+/// ClaimWork plans the next attempt, and only one at a time.
 Next ClaimAdjudicator::reconcile(const ClaimId& id) {
   std::unique_lock lock(mutex_);
   if (const auto admitted = admitted_.extract(id)) {
@@ -329,11 +332,20 @@ Next ClaimAdjudicator::reconcile(const ClaimId& id) {
     const UnsignedPtr decision = std::move(unsigned_.extract(id).mapped());
     admit_waiting();
     lock.unlock();
-    const auto stage = post_answered(*decision);
+    if (const Result<void> posted = post_answered(decision); !posted) {
+      decision->locked.reset();
+      conclude(id, decision->attempt, posted.error());
+    }
+    lock.lock();
+  } else if (posted_.contains(id) && posted_.at(id)->outcome.has_value()) {
+    const UnsignedPtr decision = std::move(posted_.extract(id).mapped());
+    lock.unlock();
+    const auto stage = end_posted(*decision);
     decision->locked.reset();
     conclude(id, decision->attempt, stage);
     lock.lock();
   }
+  if (posted_.contains(id)) return Next::retry("a decision is not certified yet", claims::kNever);
   if (!unsigned_.contains(id)) return Next::done();
   return Next::retry("the hospital has not countersigned yet", claims::kNever);
 }
@@ -432,11 +444,12 @@ void ClaimAdjudicator::request_signature(Draft drafted, LockedPolicy locked, int
 }
 
 /// Posts a decision with the hospital's signature, or alone if the hospital was silent too long.
-Result<ClaimAdjudicator::Stage> ClaimAdjudicator::post_answered(Unsigned& decision) {
-  const Result<ledger::Cosignature>& answer = *decision.answer;
-  Draft& drafted = decision.draft;
+/// reconcile() continues.
+Result<void> ClaimAdjudicator::post_answered(const UnsignedPtr& decision) {
+  const Result<ledger::Cosignature>& answer = *decision->answer;
+  Draft& drafted = decision->draft;
   // The patient may have left since the hospital named the payee. One that refuses again is silent.
-  if (!answer && decision.attempt < 2 &&
+  if (!answer && decision->attempt < 2 &&
       refusal_code(answer.error()) == contracts::Code::payee_wrong) {
     forget_unposted(services_, drafted.content);
     return answer.error();
@@ -456,7 +469,25 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::post_answered(Unsigned& decisi
   } else {
     TRY(leave_uncountersigned(drafted));
   }
-  TRY(const OperationOutcome outcome, post(drafted.content, std::move(cosignatures)));
+  TRY(ledger::Operation operation, operation_of(drafted.content, std::move(cosignatures)));
+  const ClaimId id = drafted.file.id;
+  {
+    const std::lock_guard lock(mutex_);
+    posted_.emplace(id, decision);
+  }
+  services_.submitter.submit(services_.agent_key(), {std::move(operation)},
+                             [this, id](Result<std::vector<OperationOutcome>> outcome) {
+                               const std::lock_guard lock(mutex_);
+                               posted_.at(id)->outcome.emplace(std::move(outcome));
+                               decisions_.enqueue(id);
+                             });
+  return ok();
+}
+
+Result<ClaimAdjudicator::Stage> ClaimAdjudicator::end_posted(const Unsigned& decision) {
+  const Draft& drafted = decision.draft;
+  TRY(const std::vector<OperationOutcome> outcomes, *decision.outcome);
+  const OperationOutcome& outcome = outcomes.front();
   if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
     if (outcome.receipt.status == ledger::ReceiptStatus::rejected) {
       forget_unposted(services_, drafted.content);

@@ -220,6 +220,7 @@ class ClaimAdjudicator {
     int attempt = 0;
     InstitutionId reporter;
     std::optional<Result<ledger::Cosignature>> answer{};
+    std::optional<Result<std::vector<OperationOutcome>>> outcome{};
   };
   using UnsignedPtr = std::shared_ptr<Unsigned>;
   /// `settled`: what was owed is done, so a new cause needs no pause.
@@ -235,7 +236,8 @@ class ClaimAdjudicator {
   Result<Stage> send(Draft drafted, LockedPolicy locked, int attempt);
   void discard(const Draft& draft) const;
   void request_signature(Draft drafted, LockedPolicy locked, int attempt);
-  Result<Stage> post_answered(Unsigned& decision);
+  Result<void> post_answered(const UnsignedPtr& decision);
+  Result<Stage> end_posted(const Unsigned& decision);
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
                       const contracts::MemberState* person = nullptr, Height look = {},
                       const std::vector<std::string>& diagnoses = {});
@@ -258,8 +260,8 @@ class ClaimAdjudicator {
   /// An unused request id for a decision. Returns: Errc::busy while the outcome of another one with
   /// this number is open, also after a restart.
   Result<RequestId> next_request(const contracts::ClaimsDecide& content) const;
-  Result<OperationOutcome> post(const contracts::ClaimsDecide& content,
-                                std::vector<ledger::Cosignature> cosignatures);
+  Result<ledger::Operation> operation_of(const contracts::ClaimsDecide& content,
+                                         std::vector<ledger::Cosignature> cosignatures) const;
   void end_attempt(const StepId& step, const Result<void>& result);
 
   // grant_decisions.cpp
@@ -329,6 +331,7 @@ class ClaimAdjudicator {
   /// Attempts that are under way, with the claims that have given way to each.
   std::map<ClaimId, std::vector<ClaimId>> in_line_;
   std::map<ClaimId, UnsignedPtr> unsigned_;
+  std::map<ClaimId, UnsignedPtr> posted_;  ///< no thread waits for them, so they can share a block
   Controller<ClaimId> decisions_;
 };
 

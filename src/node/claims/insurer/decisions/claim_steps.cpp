@@ -255,8 +255,6 @@ Result<void> ClaimAgent::order_payment(const ClaimSnapshot& snapshot, std::uint1
   TRY(const TimeMs made_at, store_made_at(services_.store.rows()));
   const TimeMs decided_at = snapshot.rows.decisions[number - 1U].payable->decided_at;
   TRY(parts_.payments.order(order, decided_at <= std::max(restored_at, made_at)));
-  // At once: under load the next turn of the controller is some turns of others away.
-  send_payments();
   payments_.wake();
   return ok();
 }

@@ -508,8 +508,8 @@ Result<RequestId> ClaimAdjudicator::next_request(const ClaimsDecide& content) co
               "a decision on this claim was sent and cannot be taken back; wait for its outcome");
 }
 
-Result<OperationOutcome> ClaimAdjudicator::post(const ClaimsDecide& content,
-                                                std::vector<ledger::Cosignature> cosignatures) {
+Result<ledger::Operation> ClaimAdjudicator::operation_of(
+    const ClaimsDecide& content, std::vector<ledger::Cosignature> cosignatures) const {
   TRY(const RequestId request, next_request(content));
   ledger::Operation operation = contracts::make_operation(content, request);
   operation.cosignatures = std::move(cosignatures);
@@ -520,14 +520,15 @@ Result<OperationOutcome> ClaimAdjudicator::post(const ClaimsDecide& content,
       return fail(Errc::bad_signature, "a cosignature over the decision does not hold");
     }
   }
-  TRY(std::vector<OperationOutcome> outcomes,
-      services_.submitter.submit_and_wait(services_.agent_key(), {std::move(operation)}));
-  return std::move(outcomes.front());
+  return operation;
 }
 
 Result<OperationOutcome> ClaimAdjudicator::post_applied(
     const ClaimsDecide& content, std::vector<ledger::Cosignature> cosignatures) {
-  TRY(OperationOutcome outcome, post(content, std::move(cosignatures)));
+  TRY(ledger::Operation operation, operation_of(content, std::move(cosignatures)));
+  TRY(const std::vector<OperationOutcome> outcomes,
+      services_.submitter.submit_and_wait(services_.agent_key(), {std::move(operation)}));
+  const OperationOutcome& outcome = outcomes.front();
   if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
     return receipt_error(outcome.receipt);
   }

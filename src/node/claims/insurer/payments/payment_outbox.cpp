@@ -94,7 +94,7 @@ Result<void> PaymentOutbox::order(const PaymentOrder& order, bool may_repeat) {
   Changes changes;
   changes.put(kOpenPayments, decision, fresh);
   changes.put(kPaymentsByTime, {newest_first(fresh.ordered_at), decision}, Mark());
-  store_.commit(std::move(changes));
+  store_.commit_later(std::move(changes));  // send_due() syncs
   open_.emplace(decision, std::move(fresh));
   if (!may_repeat) never_sent_.insert(decision);
   due_[decision] = TimeMs{};
@@ -238,7 +238,7 @@ void PaymentOutbox::send_due(TimeMs now) {
     }
     Changes changes;
     for (const Hash& one : round.changed) changes.put(kOpenPayments, one, open_.at(one));
-    if (changes.size() > 0) store_.commit(std::move(changes));
+    if (changes.size() > 0 || !round.instructions.empty()) store_.commit(std::move(changes));
     held = held_.size();
   }
   for (const auto& one : round.instructions) {

@@ -114,8 +114,8 @@ class PaymentOutbox {
                                                      PaymentService& service, Clock clock,
                                                      const Config& config);
 
-  /// Stores an order with the given instruction, claim and number; a later work() sends it. An
-  /// existing order of this decision stays unchanged. Returns: Errc::bad_argument (see
+  /// Stores an order with the given instruction, claim and number; a later work() syncs and sends
+  /// it. An existing order of this decision stays unchanged. Returns: Errc::bad_argument (see
   /// check_instruction); Errc::request_conflict if the existing order has another instruction.
   /// `may_repeat`: this node may have sent the order before, and lost it with its data.
   Result<void> order(const PaymentOrder& order, bool may_repeat = false);

@@ -120,24 +120,23 @@ std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decisio
 
 Next EmbeddedPaymentService::run_once() {
   std::unique_lock lock(mutex_);
+  std::deque<Request> requests = std::exchange(requests_, {});
+  lock.unlock();
+  std::vector<LateAnswer> answers;
+  for (Request& one : requests) {
+    auto answer = one.is_recall ? look_up(one.instruction.decision) : carry_out(one.instruction);
+    if (answer) answers.push_back({*std::move(answer), std::move(one.done)});
+  }
+  if (!answers.empty()) store_.commit({});
   const Instant now = std::chrono::steady_clock::now();
-  if (!late_.empty() && late_.begin()->first <= now) {
+  const Instant due = answers.empty() ? now : now + delay();
+  lock.lock();
+  for (LateAnswer& one : answers) late_.emplace(due, std::move(one));
+  while (!late_.empty() && late_.begin()->first <= now) {
     const LateAnswer late = std::move(late_.extract(late_.begin()).mapped());
     lock.unlock();
     late.done(late.answer);
-    return Next::within(0);
-  }
-  if (!requests_.empty()) {
-    Request request = std::move(requests_.front());
-    requests_.pop_front();
-    lock.unlock();
-    const auto lateness = delay();
-    auto answer =
-        request.is_recall ? look_up(request.instruction.decision) : carry_out(request.instruction);
-    const Instant due = std::chrono::steady_clock::now() + lateness;
     lock.lock();
-    if (answer) late_.emplace(due, LateAnswer{std::move(*answer), std::move(request.done)});
-    return Next::within(0);
   }
   if (late_.empty()) return Next::done();
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(late_.begin()->first - now);
@@ -171,8 +170,10 @@ Result<PaymentAnswer> EmbeddedPaymentService::pay(const PaymentInstruction& inst
       instruction,
       std::string(kReferenceStart) + crypto::random_id<ReferenceBytes>().hex(),
       clock_()};
-  store_.put(kEmbeddedPayments, instruction.decision,
-             ledger::json_text(ledger::to_json_form(payment)));
+  Changes changes;
+  changes.put(kEmbeddedPayments, instruction.decision,
+              ledger::json_text(ledger::to_json_form(payment)));
+  store_.commit_later(std::move(changes));  // run_once() syncs
   return answer_of(payment);
 }
 

@@ -123,7 +123,7 @@ class EmbeddedPaymentService final : public PaymentService {
   EmbeddedPaymentService(Reconciler& reconciler, const LocalStore& store, std::string directory,
                          std::function<TimeMs()> clock);
   Next run_once();
-  /// Returns the answer after its effects are durable; nullopt if they could not be stored.
+  /// nullopt if its effects could not be stored.
   std::optional<PaymentAnswer> carry_out(const PaymentInstruction& instruction);
   PaymentAnswer answer_known(const PaymentInstruction& instruction, std::string_view row) const;
   Result<PaymentAnswer> pay(const PaymentInstruction& instruction) const;
