@@ -21,7 +21,7 @@ std::size_t space_size(std::string_view text) {
   if (c == ' ' || (c >= '\t' && c <= '\r')) return 1;
   if (static_cast<std::uint8_t>(c) < 0x80) return 0;
   for (const std::string_view space : kWideSpaces) {
-    if (text.starts_with(space)) return space.size();
+    if (c == space.front() && text.starts_with(space)) return space.size();
   }
   return 0;
 }

@@ -16,6 +16,8 @@ namespace {
 
 /// So many blocks in a row may end with a backlog before any waits: one settlement has fewer.
 constexpr std::uint64_t kBacklogIgnored = 8;
+/// A settlement waits this long for each of its blocks, and must end within a second.
+constexpr std::uint64_t kBacklogDelayMaxMs = 64;
 /// A load has ended after this time without its signs.
 constexpr std::uint64_t kCrowdMs = 200;
 
@@ -357,7 +359,7 @@ bool ReplicaDriver::gathers_reads() const {
 /// rises while four of five blocks end with one.
 void ReplicaDriver::note_backlog() {
   backlog_ = pool_.operation_count() > 0
-                 ? std::min(backlog_ + 1, kBacklogIgnored + config_.loaded_batch_delay_ms)
+                 ? std::min(backlog_ + 1, kBacklogIgnored + kBacklogDelayMaxMs)
                  : backlog_ - std::min<std::uint64_t>(backlog_, 4);
 }
 

@@ -33,7 +33,7 @@ namespace baolian::node {
 ///              operation. From an eighth of that load on, if several nodes are sending, the
 ///              transactions of one wait up to loaded_batch_delay_ms for those of another.
 ///              While most blocks end with further transactions waiting, other operations than
-///              reads wait longer and longer, up to loaded_batch_delay_ms.
+///              reads wait longer and longer, up to 64 ms.
 ///              In a network with many observers, reads also wait for a gap after the last batch.
 /// Epochs:      when an epoch ends, the next engine takes over (epoch_engines.h). Writes of the
 ///              previous engine may still become durable; the messages that depend on them are sent

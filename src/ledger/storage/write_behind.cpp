@@ -167,8 +167,8 @@ Layers WriteBehindStore::layers() const {
 }
 
 std::optional<Bytes> WriteBehindStore::read(Family family, BytesView key) const {
+  const std::uint64_t hash = row_hash(key);
   {
-    const std::uint64_t hash = row_hash(key);
     const ReaderLock lock(mutex_);
     if (const auto* row = active_->find(family, hash, key)) return copy_of(row->value());
     for (auto layer = frozen_.rbegin(); layer != frozen_.rend(); ++layer) {
@@ -176,7 +176,8 @@ std::optional<Bytes> WriteBehindStore::read(Family family, BytesView key) const 
     }
   }
   // A layer is removed from frozen_ only after its rows are in below_.
-  return below_->read(family, key);
+  const auto load = [&] { return below_->read(family, key); };
+  return family == Family::state ? state_below_.read(hash, key, load) : load();
 }
 
 std::vector<std::optional<Bytes>> WriteBehindStore::read_many(
@@ -248,12 +249,14 @@ void WriteBehindStore::apply_rows(const std::vector<RowView>& rows) {
 void WriteBehindStore::clear(Family family) {
   flush();
   below_->clear(family);
+  state_below_.clear();
 }
 
 void WriteBehindStore::erase_range(Family family, BytesView first, BytesView end,
                                    const std::vector<StoreWrite>& batch) {
   flush();
   below_->erase_range(family, first, end, batch);
+  state_below_.clear();
 }
 
 void WriteBehindStore::reclaim(Family family, BytesView first, BytesView end,
@@ -345,6 +348,7 @@ void WriteBehindStore::write_down(const MemTable& layer) {
     }
   }
   below_->apply_and_flush(rows);
+  state_below_.clear();
 }
 
 }  // namespace baolian::ledger

@@ -8,6 +8,7 @@
 
 #include "core/mutex.h"
 #include "ledger/storage/memtable.h"
+#include "ledger/storage/row_cache.h"
 #include "ledger/storage/store.h"
 
 namespace baolian::ledger {
@@ -68,6 +69,7 @@ class WriteBehindStore final : public KeyValueStore {
 
   const std::unique_ptr<KeyValueStore> below_;
   std::atomic<std::size_t> gather_bytes_;
+  mutable RowCache state_below_;
   Mutex flushing_;
   mutable SharedMutex mutex_;
   // Mutable, because freezing the active memtable does not change what readers see.

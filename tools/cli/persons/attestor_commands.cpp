@@ -115,27 +115,36 @@ void add_authorize(CLI::App& group, Context& context) {
   });
 }
 
-/// Sends a list in parts and counts what became of its lines.
+/// Collects a list, sends it in parts and counts what became of its lines.
 class ListImport {
  public:
-  ListImport(ApiClient client, json body) : client_(std::move(client)), body_(std::move(body)) {}
-
-  Result<void> add(const input::ListRow& row, std::string_view guardian) {
-    if (row.note) {
-      refuse(row.row.line, row.note.reason());
-      return ok();
-    }
-    persons_.push_back(guardian.empty() ? json(row.person)
-                                        : json{{"value", row.person}, {"guardian", guardian}});
-    places_.push_back(row.row.line);
-    return persons_.size() < kPersonsOfPart ? Result<void>(ok()) : send();
+  void add(const input::ListRow& row, std::string_view guardian) {
+    if (row.note) return refuse(row.row.line, row.note.reason());
+    if (parts_.empty() || parts_.back().lines.size() == kPersonsOfPart) parts_.emplace_back();
+    Part& part = parts_.back();
+    const json person =
+        guardian.empty() ? json(row.person) : json{{"value", row.person}, {"guardian", guardian}};
+    part.persons.append(part.lines.empty() ? "" : ",").append(person.dump());
+    part.lines.push_back(row.row.line);
   }
-  Result<void> send() {
-    if (persons_.empty()) return ok();
-    body_["persons"] = std::move(persons_);
-    persons_ = {};
+  /// `scope`: the other fields of each request.
+  Result<json> send(ApiClient& client, const json& scope) {
+    for (const Part& part : parts_) TRY(send_part(client, scope, part));
+    if (tools::ProgressBar::is_wanted()) progress_.clear();
+    std::ranges::sort(lines_, {}, [](const json& one) { return number_at(one, "line"); });
+    return json{{"taken", taken_}, {"refused", refused_}, {"lines_refused", lines_}};
+  }
+
+ private:
+  struct Part {
+    std::string persons;  ///< as JSON text, which is smaller than the file
+    std::vector<std::size_t> lines;
+  };
+
+  Result<void> send_part(ApiClient& client, const json& scope, const Part& part) {
+    const std::string body = R"({"persons":[)" + part.persons + "]," + scope.dump().substr(1);
     // Without a request id: one id cannot stand for several parts.
-    auto text = client_.request_text("POST", "/v1/agreed-lists", body_.dump());
+    auto text = client.request_text("POST", "/v1/agreed-lists", body);
     if (!text) {
       Error error = std::move(text).error();
       error.context += fmt::format(
@@ -147,18 +156,12 @@ class ListImport {
     if (!answer.is_object()) return fail(Errc::bad_json, "the node's answer is not a JSON object");
     taken_ += number_at(answer, "taken");
     for (const json& one : answer["refused"]) {
-      refuse(places_.at(number_at(one, "index")), text_at(one, "reason"));
+      refuse(part.lines.at(number_at(one, "index")), text_at(one, "reason"));
     }
-    places_.clear();
     if (tools::ProgressBar::is_wanted()) progress_.show("persons who agreed", taken_, 0);
     return ok();
   }
-  json summary() {
-    if (tools::ProgressBar::is_wanted()) progress_.clear();
-    return {{"taken", taken_}, {"refused", refused_}, {"lines_refused", lines_}};
-  }
 
- private:
   void refuse(std::size_t line, std::string reason) {
     ++refused_;
     if (lines_.size() < kRefusalsKept) {
@@ -166,13 +169,10 @@ class ListImport {
     }
   }
 
-  ApiClient client_;
-  json body_;
-  std::vector<json> persons_;
-  std::vector<std::size_t> places_;  ///< the line of each person
+  std::vector<Part> parts_;
   std::uint64_t taken_ = 0;
   std::uint64_t refused_ = 0;
-  json lines_ = json::array();
+  std::vector<json> lines_;
   tools::ProgressBar progress_;
 };
 
@@ -181,14 +181,16 @@ struct AgreedOptions : ListInput {
   std::string agreed_on;
 };
 
-/// The list is sent in parts, so all of it is checked in a reading of its own.
-Result<input::ListReader> checked_agreements(const Context& context, const AgreedOptions& options) {
+/// The list is sent in parts, so all of it is checked first.
+Result<ListImport> checked_agreements(const Context& context, const AgreedOptions& options) {
   constexpr std::size_t kLinesOfProgress = 20'000;
   TRY(OpenList list, open_list(context, options, input::ListPurpose::consents));
   const bool shows = tools::ProgressBar::is_wanted();
+  ListImport out;
   while (true) {
     TRY(const std::optional<input::ListRow> row, list.reader.next());
     if (!row) break;
+    out.add(*row, list.reader.cell(*row, input::ListColumn::guardian));
     if (shows && row->row.line % kLinesOfProgress == 0)
       tools::ProgressBar().show("lines checked", row->row.line, 0);
   }
@@ -199,22 +201,15 @@ Result<input::ListReader> checked_agreements(const Context& context, const Agree
                                options.agreed_on.empty() ? "" : " of " + options.agreed_on,
                                scope.grantee, scope.to, fmt::join(scope.purposes, ", "),
                                fmt::join(scope.classes, ", "), scope.level)));
-  return input::ListReader::open(list.file.open, list.use);
+  return out;
 }
 
 Result<json> take_list(Context& context, const AgreedOptions& options) {
   TRY(json body, options.scope.body(context));
   if (!options.agreed_on.empty()) body["agreed_on"] = options.agreed_on;
-  TRY(input::ListReader file, checked_agreements(context, options));
+  TRY(ListImport list, checked_agreements(context, options));
   TRY(ApiClient client, context.connect());
-  ListImport list(std::move(client), std::move(body));
-  while (true) {
-    TRY(const std::optional<input::ListRow> row, file.next());
-    if (!row) break;
-    TRY(list.add(*row, file.cell(*row, input::ListColumn::guardian)));
-  }
-  TRY(list.send());
-  json out = list.summary();
+  TRY(json out, list.send(client, body));
   if (number_at(out, "taken") > 0) return out;
   std::string why = options.file + ": no line names a person";
   if (const json& lines = out["lines_refused"]; !lines.empty()) {

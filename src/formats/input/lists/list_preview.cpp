@@ -29,6 +29,7 @@ void UnreadColumn::add(std::string_view cell) {
   const auto is_number = [](std::string_view text) { return count_digits(text) > 0; };
   const auto number = std::ranges::find_if(values, is_number);
   if (has_more && (is_number(cell) || number == values.end())) return;
+  if (std::ranges::contains(values, cell)) return;
   std::string value = shown_cell(cell);
   if (std::ranges::count(values, value) > 0) return;
   if (values.size() < kValuesShown) return values.push_back(std::move(value));

@@ -17,6 +17,9 @@ namespace {
 /// How long the last evaluator may take after the others. Proofs cost more than a short wait.
 constexpr auto kLastWithin = std::chrono::milliseconds(200);
 constexpr auto kMoreEachProduct = std::chrono::milliseconds(3);
+/// For each other question of this node, which may be ahead in the evaluator's queue. Proofs would
+/// make a busy evaluator later still.
+constexpr auto kMoreEachQuestion = std::chrono::milliseconds(40);
 constexpr auto kConnectWithin = std::chrono::seconds(2);
 constexpr auto kDoubtFor = std::chrono::seconds(10);
 
@@ -185,6 +188,7 @@ void EvaluatorClient::exchange(Attempt& attempt, std::uint8_t proved) {
   auto replies = services_.peers.call_each(
       kEvaluateCall, others, request,
       kEvaluateCall.timeout_ms + static_cast<std::uint64_t>(2 * more.count()));
+  ++open_questions_;
   auto deadline = Steady::time_point::max();
   while (attempt.checked.open_parts() != 0) {
     std::optional<Reply> next = std::exchange(asks_own, false)
@@ -200,8 +204,10 @@ void EvaluatorClient::exchange(Attempt& attempt, std::uint8_t proved) {
     }
     attempt.checked.add(std::move(reply.answer));
     attempt.answered.insert(from);
-    if (is_first && attempt.answered.size() == 2) deadline = Steady::now() + kLastWithin + more;
+    if (is_first && attempt.answered.size() == 2)
+      deadline = Steady::now() + kLastWithin + more + kMoreEachQuestion * (open_questions_ - 1);
   }
+  --open_questions_;
 }
 
 void EvaluatorClient::doubt(const InstitutionId& evaluator) {

@@ -5,6 +5,7 @@
 /// evaluator can neither stop the work nor blame another.
 #pragma once
 
+#include <atomic>
 #include <map>
 #include <set>
 
@@ -65,6 +66,7 @@ class EvaluatorClient {
 
   const Services& services_;
   Evaluator& own_;
+  std::atomic<std::int64_t> open_questions_ = 0;
   Mutex mutex_;
   /// Until then, a question does not count on this evaluator.
   std::map<InstitutionId, Steady::time_point> doubted_ GUARDED_BY(mutex_);

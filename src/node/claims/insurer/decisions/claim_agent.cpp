@@ -34,6 +34,14 @@ bool waits_for_money(const Services& services, const claims::ClaimRows& rows) {
   return amounts && amounts->kept > 0;
 }
 
+/// False at the many hospitals of a city that have no part in a claim. Another insurer may have to
+/// challenge a decision.
+bool may_concern(const Services& services, const ClaimId& id) {
+  const auto claim = contracts::find_claim(services.state(), id);
+  const auto own = contracts::find_institution(services.state(), services.self);
+  return claim && (may_see(services, *claim) || (own && own->is(ledger::InstitutionKind::insurer)));
+}
+
 }  // namespace
 
 ClaimAgent::ClaimAgent(const Services& services, const Parts& parts)
@@ -116,7 +124,7 @@ void ClaimAgent::on_event(const ledger::Event& event, const ledger::OperationLea
     parts_.adjudication.on_voided(*voided);
   }
   for (const ClaimId& id : claims::claims_of(services_.state(), event)) {
-    const auto snapshot = update(id);
+    const auto snapshot = may_concern(services_, id) ? update(id) : std::nullopt;
     if (!snapshot) continue;
     const contracts::ClaimState& claim = snapshot->rows.claim;
     const bool is_filing = event.kind == static_cast<std::uint16_t>(contracts::EventKind::filed);
