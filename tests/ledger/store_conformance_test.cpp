@@ -335,6 +335,26 @@ TEST_CASE("store: rows of a frozen state wait to be flushed like others", "[stor
   CHECK(before->scan({}, 5).size() == 1);
 }
 
+TEST_CASE("store: a row that was read from the disk is read anew after it has changed", "[store]") {
+  WriteBehindStore store(make_kind("memory")->open());
+  const Bytes key = to_bytes("key");
+  const auto write = [&](const std::optional<Bytes>& value) {
+    store.apply({{Family::state, key, value}});
+    store.flush();
+    CHECK(store.read(Family::state, key) == value);
+  };
+  CHECK_FALSE(store.read(Family::state, key));
+  write(to_bytes("first"));
+  write(to_bytes("second"));
+  write(std::nullopt);
+  write(to_bytes("third"));
+  store.erase_range(Family::state, to_bytes("a"), to_bytes("z"), {});
+  CHECK_FALSE(store.read(Family::state, key));
+  write(to_bytes("fourth"));
+  store.clear(Family::state);
+  CHECK_FALSE(store.read(Family::state, key));
+}
+
 TEST_CASE("store: every kind gives the answers of the one in memory to random batches", "[store]") {
   const std::string name = GENERATE("rocksdb", "behind memory", "behind rocksdb");
   CAPTURE(name);

@@ -367,6 +367,27 @@ TEST_CASE("driver: among many observers single reads share a block, and nothing 
   CHECK(bench.proposals() == 3);
 }
 
+TEST_CASE("driver: a lasting backlog lets blocks fill, and a pause ends that", "[driver]") {
+  Bench bench;
+  bench.engine->may_propose = true;
+  std::uint64_t now = 1000;
+  auto in_flight = bench.submit_next();
+  for (std::uint64_t blocks = 1; blocks <= 80; ++blocks) {
+    bench.apply({std::exchange(in_flight, bench.submit_next())});
+    const std::uint64_t wait_ms = std::clamp<std::uint64_t>(blocks, 8, 72) - 8;
+    if (wait_ms > 0) bench.tick(now + wait_ms - 1);
+    CHECK(bench.proposals() == (wait_ms > 0 ? blocks : blocks + 1));
+    bench.tick(now += wait_ms);
+    REQUIRE(bench.proposals() == blocks + 1);
+  }
+  bench.apply({in_flight});
+  bench.tick(now + 1);
+  bench.tick(now + 202);
+  const std::size_t before = bench.proposals();
+  bench.submit_next();
+  CHECK(bench.proposals() == before + 1);
+}
+
 TEST_CASE("driver: two busy nodes share a block", "[driver]") {
   Bench bench({.loaded_batch_delay_ms = 20, .load_threshold = 16});
   bench.engine->may_propose = true;

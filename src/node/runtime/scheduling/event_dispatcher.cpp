@@ -16,9 +16,11 @@ namespace {
 /// queued again after the restart.
 constexpr std::uint64_t kReplayHeights = 64;
 constexpr std::uint64_t kLookForSkippedMs = 1'000;
-/// For each stage of new events, before the other ones have a turn. A claim waits for a round of
-/// turns at each of its six steps.
+/// For handling events, before other work has a turn. A claim waits for a round of turns at each of
+/// its six steps.
 constexpr auto kEventTurn = std::chrono::milliseconds(10);
+/// Longer, because blocks are read in order: until then, a claim waits behind any bulk.
+constexpr auto kReadingTurn = std::chrono::milliseconds(100);
 
 }  // namespace
 
@@ -70,13 +72,13 @@ Next EventDispatcher::run_once() {
   if (target < known_certified_) return Next::retry("the node executes its last blocks again");
   if (!has_begun_) begin();
   follow_protocol_version();
-  read_events(urgent_, target, Steady::now() + kEventTurn,
+  read_events(urgent_, target, Steady::now() + kReadingTurn,
               [this](const std::vector<ChainEvent>& events) {
                 for (const ChainEvent& one : events) handlers_.on_urgent(one);
                 return true;
               });
   report_progress();
-  read_events(queued_, urgent_.done, Steady::now() + kEventTurn,
+  read_events(queued_, urgent_.done, Steady::now() + kReadingTurn,
               std::bind_front(&EventDispatcher::queue, this));
   for (const auto end = Steady::now() + kEventTurn; Steady::now() < end;) {
     const auto next = events_.take();
