@@ -33,13 +33,16 @@ export const authorization = (member, method, target, body, time, nonce) =>
 export const connectionAuthorization = (member, binding) =>
   `Baolian-Connection key=${member.key}, signature=${signature(member, 'CONNECTION', '', binding, 0, Buffer.alloc(16))}`;
 
-/** One connection for many requests, one after the other. Once the node has closed it, open another. */
+/**
+ * One connection for many requests, one after the other. Once the node has closed it, open another.
+ * For a proxy or a public address, `tls.ca` names the authority of its certificate.
+ */
 export async function open(member, tls = {}) {
   const { hostname, port } = new URL(member.api);
-  // No authority signed the certificate. Its fingerprint is checked before anything is sent.
-  const socket = connect({ host: hostname.replace(/[[\]]/g, ''), port: Number(port || 443), rejectUnauthorized: false, ...tls });
+  // No authority signed the node's own certificate. Its fingerprint is checked before anything is sent.
+  const socket = connect({ host: hostname.replace(/[[\]]/g, ''), port: Number(port || 443), rejectUnauthorized: Boolean(tls.ca), ...tls });
   await once(socket, 'secureConnect', { signal: AbortSignal.timeout(70_000) });
-  if (!sha256(socket.getPeerCertificate().raw).equals(bytes(member.fingerprint))) {
+  if (!tls.ca && !sha256(socket.getPeerCertificate().raw).equals(bytes(member.fingerprint))) {
     socket.destroy();
     throw new Error('this is not the node of the profile');
   }
@@ -49,14 +52,16 @@ export async function open(member, tls = {}) {
     if (socket.destroyed) throw new Error('the connection is closed');
     const options = { method, path: target, headers: { Authorization }, agent, signal: AbortSignal.timeout(70_000) };
     const [answer] = await once(request(member.api, options).end(body), 'response');
-    return { status: answer.statusCode, body: await readText(answer) };
+    const answerBody = await readText(answer);
+    if (answer.headers.connection === 'close') socket.destroy();
+    return { status: answer.statusCode, body: answerBody };
   }
   return { header, send, [Symbol.dispose]: () => socket.destroy() };
 }
 
 /** A single request with a signature of its own, which also passes a proxy. */
-export async function ask(member, method, target, body = '') {
-  using connection = await open(member);
+export async function ask(member, method, target, body = '', tls = {}) {
+  using connection = await open(member, tls);
   return await connection.send(method, target, body, authorization(member, method, target, body, Date.now(), randomBytes(16)));
 }
 

@@ -11,7 +11,14 @@ async function onAnother(tls, header, ...request) {
   return await other.send(...request, header);
 }
 
+async function afterRefusal(...request) {
+  using other = await open(member);
+  await other.send('POST', '/v1/discharges', '{}', first.header);
+  return await other.send(...request).catch((error) => ({ status: 0, body: JSON.stringify(error.message) }));
+}
+
 const ways = {
+  closed: afterRefusal,
   same: (...request) => first.send(...request),
   forged: (...request) => first.send(...request, connectionAuthorization(member, Buffer.alloc(32))),
   replayed: (...request) => onAnother({}, first.header, ...request),

@@ -1,5 +1,6 @@
 """A vendor's way through docs/integrate/start.md, the limits of a token, and the example clients."""
 
+import concurrent.futures
 import datetime
 import hashlib
 import http.client
@@ -11,6 +12,7 @@ import shutil
 import ssl
 import subprocess
 import sys
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import network
@@ -195,8 +197,13 @@ def check_signed_connection(net, member):
         expect(401, "over this connection", "forged")
         expect(401, "TLS 1.3", "old_tls")
         expect(200, member, "signed")
+        expect(0, "the connection is closed", "closed")
         expect(200, member, "same")
-        net.cli(ADMIN, "member", "suspend", member)
+        with concurrent.futures.ThreadPoolExecutor(1) as thread:
+            waiting = thread.submit(expect, 403, "no valid member", "same", "GET", "/v1/feed?wait_ms=8000&kinds=record")
+            time.sleep(0.5)
+            net.cli(ADMIN, "member", "suspend", member)
+            waiting.result()
         expect(403, "no valid member", "same")
 
 

@@ -545,6 +545,13 @@ LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) {
     ++waiting_accesses_;
   }
   const auto finish = [this, &route](const ApiCall& call, const auto& rest) {
+    // A question may have waited for long. The chain has judged the member of an access.
+    if (only_asks(call.http)) {
+      const auto token = bearer_token(call.http);
+      const Result<PublicKey> key = token ? check_token_(*token, call.http, &route) : call.key;
+      if (!key) return refuse_credentials(call.http, &route, key.error());
+      if (const auto member = admit(*key); !member) return error_response(member.error());
+    }
     const ServedMember served(call.member.member.id);
     return with_chain_headers(route_response(route, rest(), call), only_asks(call.http));
   };

@@ -112,6 +112,7 @@ Result<PublicKey> ApiAuthenticator::check_connection(std::string_view authorizat
                                                      net::HttpConnection* connection) const {
   const std::string_view list = authorization.substr(kConnectionScheme.size());
   const auto key = PublicKey::from_hex_text(part(list, "key").value_or(""));
+  if (key) TRY(check_key(*key));
   if (key && connection != nullptr && connection->admitted == authorization) return *key;
   const auto signature = Signature::from_hex_text(part(list, "signature").value_or(""));
   if (!key || !signature) {
@@ -120,7 +121,6 @@ Result<PublicKey> ApiAuthenticator::check_connection(std::string_view authorizat
   if (connection == nullptr || !connection->channel_binding) {
     return refuse("only a connection of TLS 1.3 can be signed; sign each request instead");
   }
-  TRY(check_key(*key));
   if (!verifier_.verify_object(*key, crypto::ObjectType::api_request, chain_, Epoch{},
                                connection_hash(*connection->channel_binding, options_.server),
                                *signature)) {
