@@ -16,7 +16,7 @@ constexpr auto kClaimAgainAfter = std::chrono::milliseconds(20);
 /// A claim that is not paid after this counts as dropped.
 constexpr std::uint64_t kClaimGiveUpUs = 60'000'000;
 
-/// The entries of a finished stay with one invoice. The stays of a person follow each other, by `turn`: an
+/// The entries of a finished stay with one invoice. A person's stays follow by `turn`: an
 /// adjuster would have to decide on those that overlap.
 json stay(const std::string& person, const std::string& number, const std::string& day,
           std::uint64_t turn) {

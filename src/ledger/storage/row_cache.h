@@ -1,5 +1,5 @@
-/// The last rows that were read from the disk, and those that were not there. A request or a step of
-/// a claim reads the same few rows again and again.
+/// The last rows that were read from the disk, and those that were not there. A request or a step
+/// of a claim reads the same few rows again and again.
 #pragma once
 
 #include <algorithm>
