@@ -131,7 +131,7 @@ def time_exports(net: network.Network) -> Times:
     times = {}
     for profile, *words in EXPORTS:
         begin = time.monotonic()
-        net.run(net.programs.cli, "--profile", net.profile(profile), "--json", *words, fine=None, timeout=600)
+        net.run(net.programs.cli, "--profile", net.profile(profile), "--json", *words, timeout=600)
         times[f"export: {' '.join(words)}"] = 1000 * (time.monotonic() - begin)
     return times
 
