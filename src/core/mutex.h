@@ -15,7 +15,6 @@
 #define THREAD_ATTRIBUTE(x)
 #endif
 #define GUARDED_BY(mutex) THREAD_ATTRIBUTE(guarded_by(mutex))
-#define PT_GUARDED_BY(mutex) THREAD_ATTRIBUTE(pt_guarded_by(mutex))  // what it points to
 #define REQUIRES(...) THREAD_ATTRIBUTE(requires_capability(__VA_ARGS__))
 #define REQUIRES_SHARED(...) THREAD_ATTRIBUTE(requires_shared_capability(__VA_ARGS__))
 #define EXCLUDES(...) THREAD_ATTRIBUTE(locks_excluded(__VA_ARGS__))
