@@ -79,6 +79,13 @@ def median_ms(call: Callable[[], bool]) -> float | None:
     return statistics.median(times)
 
 
+def plain_request(world: record_access.World, method: str, path: str) -> record_access.Line | None:
+    """For a route without a line: a GET without arguments, as the first user whom the node answers."""
+    target = path.replace("/claims/*", f"/claims/{world.settled}")
+    users = (one for one in PROFILES if method == "GET" and "*" not in target and world.send(one, method, target)[0] == 200)
+    return next((record_access.Line(target, profiles=(one,)) for one in users), None)
+
+
 def time_routes(world: record_access.World) -> tuple[Times, list[str]]:
     lines = record_access.routes(world)
     described = world.ask(record_access.ADJUSTER, "GET", "/openapi.json")["paths"]
@@ -87,7 +94,7 @@ def time_routes(world: record_access.World) -> tuple[Times, list[str]]:
     times, untimed = {}, []
     for route in world.ask(record_access.ADJUSTER, "GET", "/v1/routes")["routes"]:
         name = f"{route['method']} {route['path']}"
-        line = lines[name]
+        line = lines[name] or plain_request(world, route["method"], route["path"])
         if line is None:
             untimed.append(name)
             continue
@@ -160,7 +167,9 @@ def bench(make: Callable[..., network.Network], options: argparse.Namespace) -> 
         for name in sorted(both, key=order, reverse=True)[:10]:
             print(f"{small[name]:8.0f} {large[name]:8.0f}  {name}")
     print("", *(f"{small[name]:8.0f} {large[name]:8.0f}  {name}" for name in large if name.startswith("export")), sep="\n")
-    print(f"\n{len(untimed)} routes have no request here: {', '.join(untimed)}")
+    for method in ("GET", "POST"):
+        names = [name for name in untimed if name.startswith(method)]
+        print(f"\n{len(names)} routes have no request here: {', '.join(names)}")
     if options.json:
         pathlib.Path(options.json).write_text(json.dumps({name: [small[name], large[name]] for name in both}, indent=1))
 

@@ -47,7 +47,9 @@ def authorization(key: signing.SigningKey, chain_id: bytes, server: bytes, metho
 
 
 class Client:
-    def __init__(self, profile_file: str) -> None:
+    def __init__(self, profile_file: str, ca: str = "") -> None:
+        """For a proxy or a public address, `ca` is the file of the authority of its certificate."""
+        self.ca = ca
         file = pathlib.Path(profile_file)
         profile = json.loads(file.read_text())
         passphrase = (file.parent / profile["passphrase_file"]).read_bytes().splitlines()[0]
@@ -58,10 +60,13 @@ class Client:
 
     def ask(self, method: str, target: str, body: bytes = b"") -> tuple[int, dict]:
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the fingerprint is checked below
+        if self.ca:
+            tls.load_verify_locations(self.ca)
+        else:
+            tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the fingerprint is checked below
         connection = http.client.HTTPSConnection(self.address, context=tls, timeout=70)
         connection.connect()
-        if hashlib.sha256(connection.sock.getpeercert(True) or b"").digest() != self.server:
+        if not self.ca and hashlib.sha256(connection.sock.getpeercert(True) or b"").digest() != self.server:
             raise ConnectionError("this is not the node of the profile")
         header = authorization(self.key, self.chain_id, self.server, method, target, body,
                                int(time.time() * 1000), secrets.token_bytes(16))

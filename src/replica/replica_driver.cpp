@@ -14,11 +14,12 @@ using consensus::Input;
 
 namespace {
 
-/// So many blocks in a row may end with a backlog before any waits: one settlement has fewer.
+/// The leader delays no block until more than so many have ended with a backlog. One settlement
+/// alone has fewer blocks, so it never waits.
 constexpr std::uint64_t kBacklogIgnored = 8;
-/// A settlement waits this long for each of its blocks, and must end within a second.
+/// Under a backlog each block of a settlement waits this long, and all must fit into a second.
 constexpr std::uint64_t kBacklogDelayMaxMs = 64;
-/// A load has ended after this time without its signs.
+/// The load counts as ended when no transactions overlapped, or no block ran, for this time.
 constexpr std::uint64_t kCrowdMs = 200;
 
 /// The pool's limits depend on T_req (V1), its shares on the number of nodes.

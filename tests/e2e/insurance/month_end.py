@@ -147,6 +147,9 @@ def march(scene):
                    F: ("waiting", "2026-03-12", 1000000, 0, 0, 0, 0, 1000000)}, f"the register: {rows}")
     entries = net.cli(ADJUSTER, "journal", "list", "--from", "2026-03-01", "--to", "2026-03-31")["entries"]
     check(product["bank_in_month_fen"] == sum(one["amount_fen"] * (1 if one["credit"] == "bank" else -1) for one in entries), f"the journal: {entries}")
+    first = net.cli(ADJUSTER, "journal", "list", "--from", "2026-03-01", "--to", "2026-03-31", "--limit", "1")
+    rest = net.cli(ADJUSTER, "journal", "list", "--to", "2026-03-31", "--after", first["next"])
+    check(len(first["entries"]) == 1 and first["entries"] + rest["entries"] == entries, f"the journal in two parts: {first} {rest}")
     (account,) = net.cli(ADJUSTER, "account", "list", "--month", "2026-02")["accounts"]
     check((product["accounts_in_month_fen"], product["countersigned_fen"]) == (account["sum_fen"], 700000), f"account and chain: {product}")
     return report

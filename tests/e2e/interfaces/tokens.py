@@ -161,6 +161,8 @@ def check_clients(net, member):
     vectors = re.findall(r"(?m)^\| `(\w+) (\S+)`(?: with `(.*)`)? \| `(\w{128})` \|", manual)
     check(len(vectors) == 3, vectors)
     header = re.search(r"Baolian key=01.*signature=", manual)[0]
+    admitted = net.run("node", drivers / "vectors.mjs", "CONNECTION", "", bytes(range(96, 128)).hex()).stdout
+    check(admitted.startswith("Baolian-Connection") and admitted in manual, f"the vector of a connection: {admitted}")
     requests = [part for method, target, body, _ in vectors for part in (method, target, body.encode().hex())]
     java = ["java", "-cp", net.root]
     for program, driver, client, file in [([python, "-B"], drivers / "vectors.py", CLIENTS / "baolian_client.py", net.root / "his.json"),

@@ -56,6 +56,8 @@ def check_paid(bench):
     check(times == sorted(times) and times[-1] <= answer["p50_ms"] * 1.5, f"stages in order: {stages}")
     beside = answer["background"]
     check(0.7 < beside["ops_per_s"] / 200 < 1.3 and beside["rejected"] == 0, f"readings beside: {beside}")
+    in_files = measured(bench, "--workload", "paid", "--clients", "1", "--stays-per-call", "5")
+    check(in_files["ops_per_s"] > 0 and in_files["rejected"] == 0, f"files of five stays: {in_files}")
 
 
 def check_api_workloads(bench):

@@ -56,6 +56,9 @@ def test(make, _):
               "open consents": [{"reason": "no_evidence", "count": 1}], "active": 2, "asked again": ["no_evidence"]}
     got = answers(net, product, first["record"], invoice)
     check(got == wanted, f"from events: {got}")
+    page = net.cli(ADJUSTER, "policy", "list", "--limit", "1")
+    both = page["policies"] + net.cli(ADJUSTER, "policy", "list", "--behind", page["next"])["policies"]
+    check(len(page["policies"]) == 1 and both == net.cli(ADJUSTER, "policy", "list")["policies"], f"a list in two parts: {both}")
 
     for node in (INSURER, "bureau"):
         height = net.status(node)["certified_height"]

@@ -31,7 +31,7 @@ def make_certificate(folder, days):
                 "-keyout", folder / "below.key", "-out", folder / "below.csr")
         openssl("x509", "-req", "-in", folder / "below.csr", "-CA", folder / "ca.pem", "-CAkey", folder / "ca.key", "-CAcreateserial",
                 "-extfile", folder / "authority", "-out", folder / "below.pem", "-days", 300)
-    (folder / "names").write_text(f"subjectAltName=DNS:{NAME}\nauthorityKeyIdentifier=keyid\n")
+    (folder / "names").write_text(f"subjectAltName=DNS:{NAME},IP:127.0.0.1\nauthorityKeyIdentifier=keyid\n")
     openssl("req", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={NAME}", "-keyout", folder / "node.key", "-out", folder / "node.csr")
     openssl("x509", "-req", "-in", folder / "node.csr", "-CA", folder / "below.pem", "-CAkey", folder / "below.key", "-CAcreateserial",
             "-extfile", folder / "names", "-out", folder / "only.pem", "-days", days)
@@ -64,6 +64,19 @@ def days_left(folder, port):
     return round((end - start) / 86_400)
 
 
+def check_example_clients(net, folder, port):
+    """They trust the authority, and sign with the fingerprint of the profile."""
+    clients = pathlib.Path(__file__).resolve().parents[3] / "examples" / "clients"
+    in_python = """import sys; sys.path.insert(0, sys.argv[1]); import baolian_client
+client = baolian_client.Client(*sys.argv[2:4]); client.address = sys.argv[4]; client.export(sys.argv[5]); print(client.ask("GET", "/v1/me")[0])"""
+    in_node = """const { ask, readKeyFile } = await import(process.argv[1]); const ca = (await import('node:fs')).readFileSync(process.argv[3]);
+console.log((await ask(readKeyFile(process.argv[2]), 'GET', '/v1/me', '', { ca })).status)"""
+    ca, key = folder / "ca.pem", folder / "registrar.key"
+    for words in (["/usr/bin/python3", "-B", "-c", in_python, clients, net.profile("hospital-a-registrar"), ca, f"127.0.0.1:{port}", key],
+                  ["node", "--input-type=module", "-e", in_node, clients / "baolian_client.mjs", key, ca]):
+        network.check(net.run(*words).stdout == "200\n", f"{words[0]} passes the public listener")
+
+
 def test(make, _):
     if shutil.which("openssl") is None:
         print("SKIPPED: openssl makes the certificates")
@@ -79,6 +92,7 @@ def test(make, _):
     net.start()
     network.check(days_left(folder, port) == 90, "the certificate of the configuration")
     network.check(view.doctor(net, "hospital-a")[1]["certificate"]["ok"], "no warning yet")
+    check_example_clients(net, folder, port)
 
     other = config.with_name("other.toml")
     other.write_text(config.read_text().replace(f"127.0.0.1:{port}", f"192.0.2.1:{port}"))

@@ -13,6 +13,7 @@
 #include "ledger/fixture.h"
 #include "node/persons/attestation/agreed_lists.h"
 #include "node/persons/attestation/authorization_codes.h"
+#include "node/persons/attestation/code_uses.h"
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/tables.h"
 #include "support/catch.h"
@@ -318,6 +319,22 @@ Authorization authorization() {
   out.agreed_at = kNow;
   out.expires_at = kNow + AuthorizationCodes::kLifeMs;
   return out;
+}
+
+TEST_CASE("codes: a consent leads to who gave its code, also in an older store", "[attestation]") {
+  const Codes desk;
+  Authorization given = authorization();
+  given.officer = id_of<MemberId>(7);
+  const auto use = [&](const Hash& consent) {
+    REQUIRE(desk.codes.use(read_code(desk.codes.give_out(0, given)).value(), consent).has_value());
+  };
+  use(id_of<Hash>(1));
+  desk.store->erase(kCodesByUse, id_of<Hash>(1));  // release 0.4 wrote no such row
+  const CodeUses uses = CodeUses::load(*desk.store).value();
+  use(id_of<Hash>(2));
+  CHECK(uses.issuer(id_of<ConsentId>(1)) == given.officer);
+  CHECK(uses.issuer(id_of<ConsentId>(2)) == given.officer);
+  CHECK_FALSE(uses.issuer(id_of<ConsentId>(3)).has_value());
 }
 
 TEST_CASE("codes: valid once, for one person and institution, for 30 days", "[attestation]") {

@@ -23,11 +23,12 @@ struct JournalOptions {
   std::string after;
   std::string from;
   std::string to;
+  std::size_t limit = ApiClient::kRowsMax;
   bool is_csv = false;
 };
 
 Result<json> ask_journal(Context& context, const JournalOptions& options) {
-  v1::ListJournal::In in{.after = options.after};
+  v1::ListJournal::In in{.limit = std::min<std::size_t>(options.limit, 1000)};
   TRY(const Period period, typed_period(options.from, options.to));
   if (!options.from.empty()) in.from_ms = period.from_ms;
   if (!options.to.empty()) in.to_ms = period.to_ms;
@@ -40,7 +41,8 @@ Result<json> ask_journal(Context& context, const JournalOptions& options) {
     TRY(in.claim, ClaimId::from_hex_text(id));
   }
   TRY(ApiClient client, context.connect());
-  return client.request_list(v1::target_of<v1::ListJournal>(in), "entries");
+  return client.request_list(v1::target_of<v1::ListJournal>(in), "entries", options.after,
+                             options.limit);
 }
 
 std::string journal_member(const json& entry) {
@@ -116,7 +118,7 @@ Result<void> run_journal_list(Context& context, const JournalOptions& options) {
   }
   if (next.empty()) return ok();
   fmt::print(stderr, "NOT COMPLETE: go on with --after {}\n", next);
-  context.exit = Exit::failed;
+  if (options.limit == ApiClient::kRowsMax) context.exit = Exit::failed;
   return ok();
 }
 
@@ -135,6 +137,9 @@ void add_journal_commands(CLI::App& app, Context& context) {
   auto* claim = list.add_option("--claim", options->claim, "only this claim")->excludes(stay);
   list.add_option("--from", options->from, "first day on which an entry was booked");
   list.add_option("--to", options->to, "last day, included");
+  list.add_option("--limit", options->limit, "only the first so many")
+      ->check(CLI::Range(1, 1000))
+      ->excludes(stay, claim);
   list.add_option("--after", options->after, "where a long list ended")->excludes(stay, claim);
   list.add_flag("--csv", options->is_csv, "as a file for spreadsheets");
   on_run(list, context, [&context, options] { return run_journal_list(context, *options); });

@@ -82,6 +82,7 @@ struct WantedPolicies {
   std::string state;
   std::string product;
   std::string after;
+  std::size_t limit = ApiClient::kRowsMax;
 };
 
 Result<json> find_policies(const Context& context, const WantedPolicies& wanted) {
@@ -89,17 +90,14 @@ Result<json> find_policies(const Context& context, const WantedPolicies& wanted)
     TRY(const std::string person, read_one_person(context, wanted.number, wanted.file));
     return context.call<v1::FindPolicies>({.person = {person}});
   }
-  v1::ListPolicies::In in{
-      .holder = wanted.holder, .state = wanted.state, .product = wanted.product, .limit = 1000};
+  TRY(v1::id_or_zeros<PolicyId>(wanted.after, "after"));
+  const v1::ListPolicies::In in{.holder = wanted.holder,
+                                .state = wanted.state,
+                                .product = wanted.product,
+                                .limit = std::min<std::size_t>(wanted.limit, 1000)};
   TRY(ApiClient client, context.connect());
-  json out = {{"policies", json::array()}, {"next", wanted.after}};
-  while (!out["next"].is_null() && out["policies"].size() < ApiClient::kRowsMax) {
-    TRY(in.after, v1::id_or_zeros<PolicyId>(exact_text_at(out, "next"), "after"));
-    TRY(json page, client.call<v1::ListPolicies>(in));
-    for (json& row : page["policies"]) out["policies"].push_back(std::move(row));
-    out["next"] = std::move(page["next"]);
-  }
-  return out;
+  return client.request_list(v1::target_of<v1::ListPolicies>(in), "policies", wanted.after,
+                             wanted.limit);
 }
 
 void print_policy_rows(const json& answer) {
@@ -178,7 +176,9 @@ void add_policy_list(CLI::App& group, Context& context) {
         list->add_option("--state", wanted->state,
                          "active, pending, ended, lapsed, refund_due or refunded"),
         list->add_option("--product", wanted->product, "name or id of the product"),
-        list->add_option("--behind", wanted->after, "where a list of 100,000 ended")}) {
+        list->add_option("--limit", wanted->limit, "only the first so many")
+            ->check(CLI::Range(1, 1000)),
+        list->add_option("--behind", wanted->after, "where the list before ended")}) {
     filter->excludes(person, file);
   }
 }

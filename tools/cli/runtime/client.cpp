@@ -11,6 +11,7 @@
 #include <condition_variable>
 #include <cstdio>
 #include <cstring>
+#include <experimental/scope>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -29,6 +30,7 @@
 #include "node/runtime/base/config.h"
 #include "node/runtime/base/json_file.h"
 #include "node/runtime/base/refusal.h"
+#include "progress_bar.h"
 
 namespace baolian::cli {
 namespace {
@@ -441,13 +443,22 @@ Result<json> ApiClient::request_json(const std::string& method, const std::strin
   return error;
 }
 
-Result<json> ApiClient::request_list(const std::string& target, const char* rows) {
-  TRY(json out, request_json("GET", target));
-  const char* const joint = target.contains('?') ? "&" : "?";
-  while (!out["next"].is_null() && out[rows].size() < kRowsMax) {
-    const json& next = out["next"];
-    const std::string after = next.is_string() ? next.get<std::string>() : next.dump();
-    TRY(json page, request_json("GET", fmt::format("{}{}after={}", target, joint, after)));
+Result<json> ApiClient::request_list(const std::string& target, const char* rows, std::string after,
+                                     std::size_t most) {
+  const auto ask = [&] {
+    const char joint = target.contains('?') ? '&' : '?';
+    return request_json("GET", after.empty() ? target : target + joint + "after=" + after);
+  };
+  TRY(json out, ask());
+  if (out["next"].is_null()) return out;
+  const bool shows_progress = tools::ProgressBar::is_wanted();
+  const std::experimental::scope_exit ended([&] {
+    if (shows_progress) tools::ProgressBar().clear();
+  });
+  while (!out["next"].is_null() && out[rows].size() < most) {
+    if (shows_progress) tools::ProgressBar().show(rows, out[rows].size(), 0);
+    after = out["next"].is_string() ? out["next"].get<std::string>() : out["next"].dump();
+    TRY(json page, ask());
     for (json& row : page[rows]) out[rows].push_back(std::move(row));
     out["next"] = std::move(page["next"]);
   }

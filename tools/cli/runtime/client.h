@@ -90,9 +90,10 @@ class ApiClient {
   Result<nlohmann::json> request_json(const std::string& method, const std::string& target,
                                       const nlohmann::json& body = nullptr);
   /// A list whose rows stand under `rows`, all pages in one answer (docs/integrate/api.md, Lists
-  /// and current data). Above kRowsMax it ends, and `next` is not null.
-  Result<nlohmann::json> request_list(const std::string& target, const char* rows);
+  /// and current data). It begins behind `after`, and ends with the page that reaches `most` rows.
   static constexpr std::size_t kRowsMax = 100'000;
+  Result<nlohmann::json> request_list(const std::string& target, const char* rows,
+                                      std::string after = {}, std::size_t most = kRowsMax);
   /// The answer's bytes, for evidence files.
   Result<std::string> request_text(const std::string& method, const std::string& target,
                                    std::string body = {},

@@ -47,22 +47,8 @@ bool gives_consents(const ledger::OperationRow& row) {
 
 class ActReader {
  public:
-  explicit ActReader(const ApiCall& call) : call_(call), services_(call.services) {}
-
-  /// Call it before of_consent(). A code is stored under its hash, so all are read.
-  Result<void> load_codes() {
-    TRY(uses_, CodeUses::load(services_.store));
-    for (std::optional<Hash> after;;) {
-      TRY(const auto codes, services_.store.scan(kCodes, after, api::kPageMax));
-      if (codes.empty()) return ok();
-      for (const auto& code : codes) {
-        if (code.value.act != AttestedAct::consent) continue;
-        TRY(const auto used_for, services_.store.get(kUsedCodes, code.key));
-        issuers_[used_for.value_or(code.value.used_for)] = code.value.officer;
-      }
-      after = codes.back().key;
-    }
-  }
+  explicit ActReader(const ApiCall& call)
+      : call_(call), services_(call.services), uses_(or_throw(CodeUses::load(services_.store))) {}
 
   /// Goes to an operation. Returns null if this node lacks its block.
   const ledger::Operation* open(const ledger::LogEntry& place) {
@@ -97,8 +83,8 @@ class ActReader {
       out.attested_by_name = institution_name(services_.state(), consent.attested_by);
     if (consent.revoked_at != TimeMs{}) out.revoked_ms = consent.revoked_at;
     if (consent.attested_by != services_.self || out.signed_by_person) return out;
-    if (const auto issuer = issuers_.find(out.about); issuer != issuers_.end()) {
-      add(out, issuer->second, Involvement::code);
+    if (const auto issuer = uses_.issuer(terms.id)) {
+      add(out, *issuer, Involvement::code);
     } else if (Attestor& attestor = call_.node.attestation.attestor();
                attestor.can_attest() && !lacks_issuer(consent)) {
       TRY(const auto noted, services_.store.get(kListsOfPseudonyms, terms.subject.value));
@@ -112,11 +98,10 @@ class ActReader {
     return out;
   }
 
-  /// A restore removes the codes, and with them who gave them.
   bool lacks_issuer(const contracts::ConsentState& consent) const {
     return call_.node.attestation.attestor().can_attest() &&
            consent.attested_by == services_.self && uses_.may_have_confirmed(consent) &&
-           !issuers_.contains(contracts::id_cast<Hash>(consent.terms.id));
+           !uses_.issuer(consent.terms.id);
   }
 
   bool gives_effect(const contracts::ConsentState& consent) const {
@@ -166,7 +151,6 @@ class ActReader {
 
   const ApiCall& call_;
   const Services& services_;
-  std::map<Hash, MemberId> issuers_;
   CodeUses uses_;
   std::map<Commitment, PublicKey> takers_;
   ledger::SharedLeaves leaves_;
@@ -208,7 +192,6 @@ Result<v1::AttestedByEmployee::Out> list_attested(const ApiCall& call,
   v1::AttestedByEmployee::Out out;
   TRY(out.page, audit::begin_page(call, "audit attested", who, window));
   ActReader reader(call);
-  TRY(reader.load_codes());
   const Stopwatch watch;
   const Height end = height_at(services.chain, window.to);
   Height at = std::max(height_at(services.chain, window.from), Height{in.after});
@@ -283,7 +266,6 @@ Result<v1::WhoActed::Out> list_who_acted(const ApiCall& call, const v1::WhoActed
   const ledger::Chain& chain = call.services.chain;
   TRY(const ActedOn on, find_acted_on(call, in.id));
   ActReader reader(call);
-  if (on.consent) TRY(reader.load_codes());
   std::map<std::pair<Height, std::uint32_t>, ledger::LogEntry> places;
   for (const auto kind :
        {OperationKind::consent_give, OperationKind::policies_enrol, OperationKind::consent_confirm,

@@ -15,6 +15,7 @@
 #include "node/consortium/maintenance/stopped_node.h"
 #include "node/consortium/maintenance/verify_parts.h"
 #include "node/interfaces/systems/tokens.h"
+#include "node/persons/attestation/code_uses.h"
 #include "node/runtime/base/genesis_file.h"
 #include "node/runtime/base/node_keys.h"
 #include "node/runtime/base/staff_log.h"
@@ -398,8 +399,9 @@ Result<void> restore_rows(const std::string& backup, RowStore::Access access,
   TRY(const auto finished,
       store->scan({Bytes{kFinishedDestructions.number}, {}, {}}, LocalStore::kAllRows));
   std::vector<RowStore::Change> reopened;
-  reopened.reserve(finished.size());
+  reopened.reserve(finished.size() + 1);
   for (const ledger::KeyValue& row : finished) reopened.push_back({row.key, std::nullopt});
+  reopened.push_back({row_key(kCodesByUse, Hash()), std::nullopt});  // it lacks the backup's codes
   store->commit(reopened);
   for (const TableNumber table : tables) {
     TRY(for_each_page(*old, table_prefix(table), [&](const auto& rows) -> Result<void> {

@@ -61,9 +61,7 @@ class PolicyChanges {
                             std::to_underlying(listed_phase(policy)),
                             is_open ? facts.consent_to : TimeMs{},
                             hash_of(facts)};
-    // A row that cannot be read leaves keys that readers skip, and one policy too many in a count.
-    const auto stored = services_.store.get(kPolicyKeys, id);
-    const auto before = stored ? *stored : std::nullopt;
+    const auto before = or_throw(services_.store.get(kPolicyKeys, id));
     if (before == now) return;
     if (before) {
       rows_.erase(kPoliciesByPhase, {policy.product, {PolicyPhase{before->phase}, id}});
@@ -98,10 +96,8 @@ class PolicyChanges {
 
   EnrolmentCount& count_of(const CountKey& key) {
     const auto [known, is_new] = counts_.try_emplace(key);
-    if (is_new) {
-      const auto stored = services_.store.get(kEnrolmentCounts, key);
-      if (stored && *stored) known->second = **stored;
-    }
+    if (is_new)
+      known->second = or_throw(services_.store.get(kEnrolmentCounts, key)).value_or(known->second);
     return known->second;
   }
 

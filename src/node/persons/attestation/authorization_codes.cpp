@@ -5,6 +5,7 @@
 #include "core/assert.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
+#include "node/persons/attestation/code_uses.h"
 #include "node/runtime/store/tables.h"
 #include "vault/subject_keys.h"
 
@@ -168,7 +169,11 @@ Result<void> AuthorizationCodes::use(const CodeText& code, const Hash& used_for)
   if (!authorization.used_for.is_zero()) {
     return fail(Errc::already_exists, "this code was used for something else");
   }
-  store_.put(kUsedCodes, key_of("code", as_bytes(code.symbols)), used_for);
+  const Hash key = key_of("code", as_bytes(code.symbols));
+  Changes changes;
+  changes.put(kUsedCodes, key, used_for);
+  changes.put(kCodesByUse, used_for, key);
+  store_.commit(std::move(changes));
   return ok();
 }
 

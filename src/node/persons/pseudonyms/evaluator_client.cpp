@@ -2,6 +2,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include <experimental/scope>
 #include <utility>
 
 #include "contracts/parameters.h"
@@ -189,6 +190,7 @@ void EvaluatorClient::exchange(Attempt& attempt, std::uint8_t proved) {
       kEvaluateCall, others, request,
       kEvaluateCall.timeout_ms + static_cast<std::uint64_t>(2 * more.count()));
   ++open_questions_;
+  const std::experimental::scope_exit closed([this] { --open_questions_; });
   auto deadline = Steady::time_point::max();
   while (attempt.checked.open_parts() != 0) {
     std::optional<Reply> next = std::exchange(asks_own, false)
@@ -207,7 +209,6 @@ void EvaluatorClient::exchange(Attempt& attempt, std::uint8_t proved) {
     if (is_first && attempt.answered.size() == 2)
       deadline = Steady::now() + kLastWithin + more + kMoreEachQuestion * (open_questions_ - 1);
   }
-  --open_questions_;
 }
 
 void EvaluatorClient::doubt(const InstitutionId& evaluator) {

@@ -101,7 +101,7 @@ void DeliveryReceiver::on_part(const InstitutionId& from, DeliveryPart part) {
     return;
   }
   if (accepted_.contains(grant)) return confirm(accepted_.at(grant));
-  if (std::ranges::contains(arrived_for_, grant, &contracts::RecordsReceive::grant)) return;
+  if (arrived_.contains(grant)) return;
   std::optional<Bytes> whole;
   {
     const std::lock_guard lock(mutex_);
@@ -165,8 +165,7 @@ void DeliveryReceiver::accept(const InstitutionId& from, const GrantId& grant, c
     shares_.add(from, bytes.size());
     content.commitment = view->facts.commitment;
     content.result = contracts::ReceiveResult::ok;
-    arrived_.push_back(*std::move(accepted));
-    arrived_for_.push_back(content);
+    arrived_.try_emplace(grant, *std::move(accepted), content);
     if (arrived_.size() < kArrivedMax && bytes.size() < kArrivedBytesMax) return storing_.wake();
     store_arrived();
   } else if (accepted.error().code == Errc::bad_commitment ||
@@ -181,7 +180,7 @@ void DeliveryReceiver::accept(const InstitutionId& from, const GrantId& grant, c
 Next DeliveryReceiver::store_arrived() {
   std::vector<vault::SealedRecord> records;
   std::vector<contracts::RecordsReceive> receipts;
-  for (auto [record, receipt] : std::views::zip(arrived_, arrived_for_)) {
+  for (auto& [record, receipt] : std::views::values(arrived_)) {
     // An erasure may have ended the grant meanwhile.
     const auto grant = contracts::find_grant(services_.state(), receipt.grant);
     if (!grant || grant->phase != contracts::GrantPhase::released) continue;
@@ -189,8 +188,10 @@ Next DeliveryReceiver::store_arrived() {
     receipts.push_back(receipt);
   }
   arrived_.clear();
-  arrived_for_.clear();
-  if (!services_.records.put_received(records)) return Next::done();
+  if (const auto stored = services_.records.put_received(records); !stored) {
+    spdlog::error("received records cannot be stored: {}", stored.error().context);
+    return Next::done();
+  }
   for (const contracts::RecordsReceive& one : receipts) confirm(one);
   return Next::done();
 }

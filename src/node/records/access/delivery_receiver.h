@@ -57,8 +57,7 @@ class DeliveryReceiver {
   std::map<InstitutionId, std::vector<DeliveryPart>> early_;  ///< came before their release
   std::uint64_t warned_at_ms_ = 0;
   /// Checked deliveries that wait to be stored together.
-  std::vector<vault::SealedRecord> arrived_;
-  std::vector<contracts::RecordsReceive> arrived_for_;
+  std::map<GrantId, std::pair<vault::SealedRecord, contracts::RecordsReceive>> arrived_;
   /// Stored deliveries whose confirmation is not on the chain yet.
   std::map<GrantId, contracts::RecordsReceive> accepted_;
   mutable std::mutex mutex_;  // guards the next two members

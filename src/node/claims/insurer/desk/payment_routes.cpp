@@ -62,29 +62,40 @@ Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, const ClaimId& 
   return out;
 }
 
-/// Money that persons repaid in this period, as orders with the times of their entries. They are
-/// few. `only`: zeros for all claims.
+/// The journal's entries of this period that may be no order's. `only`: zeros for all claims.
+Result<std::vector<JournalEntry>> entries_beside_orders(const LocalStore& store,
+                                                        const ClaimId& only, TimeMs from,
+                                                        TimeMs to) {
+  if (!only.is_zero()) return journal_of(store, as_subject(only));
+  std::vector<JournalEntry> out;
+  TRY(store.find_key(kJournalByTime, std::pair(from, JournalKey()), [&](const auto& place) {
+    const auto& [at, key] = place;
+    if (at >= to || store.has(kPostedPayments, key.second)) return at >= to;
+    auto entry = or_throw(store.get(kJournal, key));
+    if (entry && entry->at == at) out.push_back(*std::move(entry));
+    return false;
+  }));
+  return out;
+}
+
+/// Money that persons repaid in this period, as orders with the times of their entries.
 Result<std::vector<PaymentOrder>> returned_money(const Services& services, const ClaimId& only,
                                                  TimeMs from, TimeMs to) {
-  TRY(const auto rows, services.store.scan(kMoneyBack, std::nullopt, LocalStore::kAllRows));
-  std::set<std::pair<ClaimId, std::uint16_t>> decisions;
-  for (const auto& row : rows) decisions.emplace(row.key.second, row.value.number);
+  TRY(const auto entries, entries_beside_orders(services.store, only, from, to));
   std::vector<PaymentOrder> out;
-  for (const auto& [claim, number] : decisions) {
-    if (!only.is_zero() && claim != only) continue;
-    TRY(const auto entry,
-        find_entry_of(services.store, as_subject(claim), decision_id(claim, number)));
-    if (!entry || entry->at < from || entry->at >= to) continue;
-    // A row is written before its decision is posted, so another decision may have that number.
-    TRY(const auto order, stored_order(services.store, entry->id));
+  for (const JournalEntry& entry : entries) {
+    const auto claim = contracts::id_cast<ClaimId>(entry.subject);
+    if (entry.id != decision_id(claim, entry.decision) || entry.at < from || entry.at >= to)
+      continue;
+    TRY(const auto order, stored_order(services.store, entry.id));
     if (order) continue;
     PaymentOrder& one = out.emplace_back();
-    one.instruction.amount = entry->amount;
+    one.instruction.amount = entry.amount;
     one.instruction.currency = services.genesis.currency;
     one.claim = claim;
-    one.number = number;
-    one.ordered_at = entry->at;
-    one.answer.emplace().reference = entry->reference;
+    one.number = entry.decision;
+    one.ordered_at = entry.at;
+    one.answer.emplace().reference = entry.reference;
   }
   return out;
 }
