@@ -1,10 +1,10 @@
-"""Does a hospital's bulk delay the others? One hospital reports 10,000 stays, 1,000 in a file. Meanwhile another hospital reports
-single stays to the same insurer, one after the other.
+"""Does a hospital's bulk delay the others? One hospital reports 10,000 stays, 1,000 in a file. Meanwhile another hospital settles
+single stays at its counter with the same insurer, one after the other.
 
     bench/bulk_stays.py --node build/release/bin/baoliand --cli build/release/bin/baolian --load build/release/bin/baolian-load
 
-Five nodes on this machine, nothing else at work. Printed is the time from the call of `baolian discharge` until the insurer's
-node shows the claim as paid: alone, then beside the bulk. For a slow stay, the times of its blocks show which step waited."""
+Five nodes on this machine, nothing else at work. Printed is the time of `baolian counter settle`, which ends when
+the insurer has agreed: alone, then beside the bulk. For a slow stay, the times of its blocks show which step waited."""
 import argparse
 import concurrent.futures
 import json
@@ -25,27 +25,24 @@ FILE = 1000  # stays
 ALONE = 10
 SINGLE = 1000
 PAUSE_S = 1
-SLOW_S = 2
+SLOW_S = 1
 
 
 def person(number: int) -> str:
     return f"999999{number:012}"
 
 
-def seconds_until_paid(net: network.Network, number: int) -> float:
+def seconds_to_settle(net: network.Network, number: int) -> float:
+    file = net.root / f"stay-{number}.json"
+    bill = insured_stays.settled_bundle(net, number, person(BULK + number), [("surgery", 4200.0, "A")], {"basic-pool": 0})
+    file.write_text(json.dumps(bill, ensure_ascii=False), encoding="utf-8")
     begin, called = time.monotonic(), time.time()
-    report = insured_stays.report(net, number, person(BULK + number), [("surgery", 4200.0, "A")], hospital="hospital-b")
-    claim = report["claims"][0]["claim"]
-
-    def paid() -> bool:
-        state, _ = net.questions.ask(net.profile("insurer-a-adjuster"), f"/v1/claims/{claim}")
-        return state and state["state"] in ("paid", "closed")
-
-    network.wait_for("paid", 120, paid, every=0.02)
+    settled = net.cli("hospital-b-registrar", "counter", "settle", file, "--wait-ms", 30_000)
     seconds = time.monotonic() - begin
+    network.check(settled["complete"] and settled["payers"][0]["state"] == "agreed", f"the insurer agrees: {settled}")
     if seconds > SLOW_S:
-        entries = net.cli("insurer-a-adjuster", "claim", "timeline", claim)["entries"]
-        print("         " + ", ".join(f"{one['operation']} {one['time_ms'] / 1000 - called:.1f}" for one in entries))
+        entries = net.cli("insurer-a-adjuster", "claim", "timeline", settled["payers"][0]["claim"])["entries"]
+        print("         " + ", ".join(f"{one['operation']} {one['time_ms'] / 1000 - called:.2f}" for one in entries))
     return seconds
 
 
@@ -73,7 +70,7 @@ def has_open_claims(net: network.Network) -> bool:
 
 def show(what: str, times: list[float]) -> None:
     ordered = sorted(times)
-    print(f"{what}: {len(times)} single stays, paid after {statistics.median(times):.2f} s (median), "
+    print(f"{what}: {len(times)} single stays, settled after {statistics.median(times):.2f} s (median), "
           f"{ordered[int(0.95 * (len(ordered) - 1))]:.2f} s (95 %), {ordered[-1]:.2f} s at most", flush=True)
 
 
@@ -82,14 +79,14 @@ def test(make: Callable[..., network.Network], options: argparse.Namespace) -> i
     net.start()
     product = insured_stays.publish(net, "full-indemnity")
     net.enrol([person(number) for number in range(BULK + SINGLE)], product=product)
-    show("alone", [seconds_until_paid(net, number) for number in range(ALONE)])
+    show("alone", [seconds_to_settle(net, number) for number in range(ALONE)])
     files = bulk_files(net.root)
     begin = time.monotonic()
     times: list[float] = []
     with concurrent.futures.ThreadPoolExecutor(1) as reporter:
         bulk = reporter.submit(report_bulk, net, files)
         while (not bulk.done() or has_open_claims(net)) and ALONE + len(times) < SINGLE:
-            times.append(seconds_until_paid(net, ALONE + len(times)))
+            times.append(seconds_to_settle(net, ALONE + len(times)))
             print(f"{time.monotonic() - begin:7.1f} s: {times[-1]:.2f}", flush=True)
             time.sleep(PAUSE_S)
         filed = bulk.result()

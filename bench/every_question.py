@@ -150,15 +150,18 @@ def time_start(net: network.Network) -> Times:
     network.wait_for("the list", 60, lambda: net.questions.ask(net.profile(record_access.ADJUSTER), "/v1/claims?limit=1")[0], every=0.01)
     answered = time.monotonic() - begin
     time.sleep(10)
-    return {"the insurer's start, until a list answers": 1000 * answered, "its processor time in the next 10 s": 1000 * processor_s(net, [INSURER])}
+    used = processor_s(net, [INSURER])
+    net.start(*set(network.NODES) - {INSURER})
+    return {"the insurer's start, until a list answers": 1000 * answered, "its processor time in the next 10 s": 1000 * used}
 
 
 def bench(make: Callable[..., network.Network], options: argparse.Namespace) -> None:
+    del os.environ["BAOLIAN_MISFITS"]  # for tests: the node would read each of its answers again
     sizes = []
     for share in (10, 1):
         world = grown_world(make, options.claims // share, options.policies // share)
         times, untimed = time_routes(world)
-        sizes.append(times | time_commands(world) | time_exports(world.net) | time_start(world.net))
+        sizes.append(times | time_commands(world) | time_start(world.net) | time_exports(world.net))
         world.net.stop()
     small, large = sizes
     both = [name for name in large if name in small and not name.startswith("export")]

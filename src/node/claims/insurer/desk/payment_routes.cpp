@@ -7,6 +7,7 @@
 #include "node/claims/insurer/decisions/held_payments.h"
 #include "node/claims/insurer/desk/payments_api.h"
 #include "node/claims/insurer/duplicates/repeated_repayments.h"
+#include "node/claims/insurer/payments/chain_bookings.h"
 #include "node/claims/insurer/payments/decision_json.h"
 #include "node/claims/insurer/payments/stored_orders.h"
 #include "node/claims/years/held_years.h"
@@ -62,15 +63,15 @@ Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, const ClaimId& 
   return out;
 }
 
-/// The journal's entries of this period that may be no order's. `only`: zeros for all claims.
-Result<std::vector<JournalEntry>> entries_beside_orders(const LocalStore& store,
-                                                        const ClaimId& only, TimeMs from,
-                                                        TimeMs to) {
+/// Entries of the journal, among them all repayments of this period. `only`: zeros for all claims.
+Result<std::vector<JournalEntry>> entries_with_repayments(const LocalStore& store,
+                                                          const ClaimId& only, TimeMs from,
+                                                          TimeMs to) {
   if (!only.is_zero()) return journal_of(store, as_subject(only));
   std::vector<JournalEntry> out;
-  TRY(store.find_key(kJournalByTime, std::pair(from, JournalKey()), [&](const auto& place) {
+  TRY(store.find_key(kRepaymentsByTime, std::pair(from, JournalKey()), [&](const auto& place) {
     const auto& [at, key] = place;
-    if (at >= to || store.has(kPostedPayments, key.second)) return at >= to;
+    if (at >= to) return true;
     auto entry = or_throw(store.get(kJournal, key));
     if (entry && entry->at == at) out.push_back(*std::move(entry));
     return false;
@@ -81,7 +82,7 @@ Result<std::vector<JournalEntry>> entries_beside_orders(const LocalStore& store,
 /// Money that persons repaid in this period, as orders with the times of their entries.
 Result<std::vector<PaymentOrder>> returned_money(const Services& services, const ClaimId& only,
                                                  TimeMs from, TimeMs to) {
-  TRY(const auto entries, entries_beside_orders(services.store, only, from, to));
+  TRY(const auto entries, entries_with_repayments(services.store, only, from, to));
   std::vector<PaymentOrder> out;
   for (const JournalEntry& entry : entries) {
     const auto claim = contracts::id_cast<ClaimId>(entry.subject);

@@ -73,7 +73,9 @@ Result<void> book_repayments(const Services& services, const ClaimId& id, std::u
     entry->decision = number;
     if (number == asked) entry->member = member;
     Changes changes;
-    if (book(services.store, *entry, changes)) services.store.commit(std::move(changes));
+    if (!book(services.store, *entry, changes)) continue;
+    changes.put(kRepaymentsByTime, {entry->at, {entry->subject, entry->id}}, Mark());
+    services.store.commit(std::move(changes));
   }
   return ok();
 }

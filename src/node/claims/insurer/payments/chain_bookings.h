@@ -4,10 +4,15 @@
 #pragma once
 
 #include "contracts/events.h"
+#include "node/claims/common/journal.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
+
+/// The journal's entries for money that a person repaid, and for their cancellations.
+inline constexpr Table<std::pair<TimeMs, JournalKey>, Mark> kRepaymentsByTime{
+    297, "repayments_by_time", TableClass::permanent};
 
 /// Books the claim's repayments and their cancellations that the journal lacks. `member` has asked
 /// for the decision `asked`. Returns: the errors of LocalStore::get().
