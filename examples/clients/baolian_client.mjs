@@ -48,7 +48,7 @@ export async function open(member, tls = {}) {
   }
   const agent = Object.assign(new Agent({ keepAlive: true, maxSockets: 1 }), { createConnection: () => socket });
   const header = connectionAuthorization(member, socket.exportKeyingMaterial(32, 'EXPORTER-Channel-Binding'));
-  async function send(method, target, body = '', Authorization = header) {
+  async function exchange(method, target, body = '', Authorization = header) {
     if (socket.destroyed) throw new Error('the connection is closed');
     const options = { method, path: target, headers: { Authorization }, agent, signal: AbortSignal.timeout(70_000) };
     const [answer] = await once(request(member.api, options).end(body), 'response');
@@ -56,6 +56,8 @@ export async function open(member, tls = {}) {
     if (answer.headers.connection === 'close') socket.destroy();
     return { status: answer.statusCode, body: answerBody };
   }
+  let last = Promise.resolve();
+  const send = (...asked) => (last = last.catch(() => {}).then(() => exchange(...asked)));
   return { header, send, [Symbol.dispose]: () => socket.destroy() };
 }
 

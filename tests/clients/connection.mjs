@@ -13,8 +13,8 @@ async function onAnother(tls, header, ...request) {
 
 async function afterRefusal(...request) {
   using other = await open(member);
-  await other.send('POST', '/v1/discharges', '{}', first.header);
-  return await other.send(...request).catch((error) => ({ status: 0, body: JSON.stringify(error.message) }));
+  const queued = [other.send('POST', '/v1/discharges', '{}', first.header), other.send(...request)];
+  return await Promise.all(queued).catch((error) => ({ status: 0, body: JSON.stringify(error.message) }));
 }
 
 const ways = {

@@ -177,7 +177,7 @@ def check_clients(net, member):
             check("not the node" in net.run(*program, client, other, "GET", "/v1/me", fine=(1,)).stderr, client)
 
 
-def check_signed_connection(net, member):
+def check_signed_connection(net, member, token):
     """Needs the key file of check_clients(), and suspends its member."""
     with subprocess.Popen(["node", ROOT / "tests" / "clients" / "connection.mjs", net.root / "his.key"],
                           stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
@@ -201,12 +201,18 @@ def check_signed_connection(net, member):
         expect(200, member, "signed")
         expect(0, "the connection is closed", "closed")
         expect(200, member, "same")
-        with concurrent.futures.ThreadPoolExecutor(1) as thread:
+        net.idle_roots()
+        with concurrent.futures.ThreadPoolExecutor(2) as thread:
             waiting = thread.submit(expect, 403, "no valid member", "same", "GET", "/v1/feed?wait_ms=8000&kinds=record")
+            for_block = thread.submit(call, net, token, f"GET /v1/me?min_height={net.status(NODE)['certified_height'] + 1}")
             time.sleep(0.5)
             net.cli(ADMIN, "member", "suspend", member)
             waiting.result()
+            refused(for_block.result(), "no valid member", 403)
         expect(403, "no valid member", "same")
+    unsent = http.client.HTTPSConnection(*operator_view.address_of(net, NODE), timeout=5, context=ssl.create_default_context(cafile=net.root / "node.pem"))
+    unsent.request("POST", "/v1/discharges", headers={"Authorization": f"Bearer {token}", "Content-Length": "8000000"})
+    check(unsent.getresponse().status == 403, "the node waits for the body of a suspended user")
 
 
 def interrupt(net, restore):
@@ -282,7 +288,7 @@ def test(make, options):
     check_clients(net, his)
     check_restores(net, new)
     check_restored_code(net)
-    check_signed_connection(net, his)
+    check_signed_connection(net, his, new(member=his, routes=["GET /v1/me", "POST /v1/discharges"])["token"])
     token = new()["token"]
     net.cli(ADMIN, "member", "suspend", member)
     refused(call(net, token, "GET /v1/me"), "no valid member", 403)

@@ -69,11 +69,11 @@ def check_example_clients(net, folder, port):
     clients = pathlib.Path(__file__).resolve().parents[3] / "examples" / "clients"
     in_python = """import sys; sys.path.insert(0, sys.argv[1]); import baolian_client
 client = baolian_client.Client(*sys.argv[2:4]); client.address = sys.argv[4]; client.export(sys.argv[5]); print(client.ask("GET", "/v1/me")[0])"""
-    in_node = """const { ask, readKeyFile } = await import(process.argv[1]); const ca = (await import('node:fs')).readFileSync(process.argv[3]);
-console.log((await ask(readKeyFile(process.argv[2]), 'GET', '/v1/me', '', { ca })).status)"""
+    in_node = """const { ask, readKeyFile } = await import(process.argv[2]); const ca = (await import('node:fs')).readFileSync(process.argv[3]);
+console.log((await ask(readKeyFile(process.argv[1]), 'GET', '/v1/me', '', { ca })).status)"""
     ca, key = folder / "ca.pem", folder / "registrar.key"
     for words in (["/usr/bin/python3", "-B", "-c", in_python, clients, net.profile("hospital-a-registrar"), ca, f"127.0.0.1:{port}", key],
-                  ["node", "--input-type=module", "-e", in_node, clients / "baolian_client.mjs", key, ca]):
+                  ["node", "--input-type=module", "-e", in_node, key, clients / "baolian_client.mjs", ca]):
         network.check(net.run(*words).stdout == "200\n", f"{words[0]} passes the public listener")
 
 

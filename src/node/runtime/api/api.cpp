@@ -169,6 +169,11 @@ bool sends_withdrawal(const ApiRoute& route, const json& body) {
   return withdraws_right(operation);
 }
 
+/// The reversal of a bill withdraws a right too, but never the asker's.
+bool may_end_own_key(const ApiRoute& route, const json& body) {
+  return route.roles.is_person() || (sends_withdrawal(route, body) && !route.is_known_by_content);
+}
+
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
 
 /// True for JSON and for types that HTTP clients send by default. A file may also be XML: its
@@ -412,26 +417,30 @@ Result<contracts::MemberState> Api::admit_person(const PublicKey& key) const {
   return fail(Errc::not_authorized, "this path is for a person's key that is registered here");
 }
 
-/// Requires an acceptable signature header or token before the server reads a body, because
+/// Requires the signature header or token of a valid member before the server reads a body, because
 /// bodies use memory.
 net::HttpHeaderCheck Api::header_check() {
   return [this](net::HttpRequest& request) -> std::optional<net::HttpResponse> {
     if (is_of_stranger(request)) return open_route_.check_header(request);
     if (is_transactions(request) || is_open(request)) return std::nullopt;
     const auto route = [&] { return find_route(routed_method(request), segments(request.path)); };
+    const auto take_sender = [&](const PublicKey& key) -> std::optional<net::HttpResponse> {
+      request.client = key.hex();
+      const auto member = admit(key);
+      if (member || is_person_key(key)) return std::nullopt;
+      return error_response(member.error());
+    };
     const auto header = net::find_header(request.headers, "authorization");
     if (!header) return refuse_credentials(request, route(), unsigned_error());
     if (const auto token = bearer_token(request); token || is_connection_signature(*header)) {
       const auto key = token ? check_token_(*token, request, route()) : authenticate(request);
       if (!key) return refuse_credentials(request, route(), key.error());
-      request.client = key->hex();
-      return std::nullopt;
+      return take_sender(*key);
     }
     auto admitted = authenticator_.admit(*header, services_.clock());
     if (!admitted) return refuse_credentials(request, route(), admitted.error());
-    request.client = (*admitted)->key.hex();
-    request.admission = *std::move(admitted);
-    return std::nullopt;
+    request.admission = *admitted;
+    return take_sender((*admitted)->key);
   };
 }
 
@@ -545,13 +554,6 @@ LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) {
     ++waiting_accesses_;
   }
   const auto finish = [this, &route](const ApiCall& call, const auto& rest) {
-    // A question may have waited for long. The chain has judged the member of an access.
-    if (only_asks(call.http)) {
-      const auto token = bearer_token(call.http);
-      const Result<PublicKey> key = token ? check_token_(*token, call.http, &route) : call.key;
-      if (!key) return refuse_credentials(call.http, &route, key.error());
-      if (const auto member = admit(*key); !member) return error_response(member.error());
-    }
     const ServedMember served(call.member.member.id);
     return with_chain_headers(route_response(route, rest(), call), only_asks(call.http));
   };
@@ -695,8 +697,24 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, Job& job) {
   return out;
 }
 
+/// A request can wait for long, so its answer needs the asker's rights once more.
+std::optional<net::HttpResponse> Api::refuse_late(const ApiRoute& route,
+                                                  const ApiCall& call) const {
+  const bool is_question = only_asks(call.http);
+  // The chain has just judged the member of a frequent access.
+  if (!is_question && (route.is_frequent || may_end_own_key(route, call.body))) return std::nullopt;
+  const auto token = bearer_token(call.http);
+  const Result<PublicKey> key = token ? check_token_(*token, call.http, &route) : call.key;
+  if (!key) return refuse_credentials(call.http, &route, key.error());
+  const auto member = route.roles.is_person() ? admit_person(*key) : admit(*key);
+  if (member) return std::nullopt;
+  return error_response(member.error(), call.request_id,
+                        is_question ? "" : "the request may have taken effect; ask a colleague");
+}
+
 net::HttpResponse Api::route_response(const ApiRoute& route, Result<std::string> body,
                                       const ApiCall& call) const {
+  if (auto refusal = refuse_late(route, call)) return *std::move(refusal);
   if (!body) {
     return error_response(body.error(), call.request_id, {}, call.faults.get(), call.task.get());
   }

@@ -74,6 +74,7 @@ class Api {
                                   const PublicKey& key, Job& job);
   Result<void> accept_work(const ApiRoute& route, const ApiCall& call, const RequestId& id) const;
   net::HttpResponse answer_route(const ApiRoute& route, Job& job);
+  std::optional<net::HttpResponse> refuse_late(const ApiRoute& route, const ApiCall& call) const;
   net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
                                    const ApiCall& call) const;
   net::HttpResponse no_route(const std::vector<std::string>& path) const;
