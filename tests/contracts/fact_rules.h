@@ -1,4 +1,4 @@
-/// The tables of facts as docs/spec/formats.md publishes them.
+/// The tables of facts as docs/reference/evidence-texts.md publishes them.
 #pragma once
 
 #include <algorithm>
@@ -33,7 +33,7 @@ inline std::vector<std::string> cells_of(const std::string& row) {
 
 /// Version 2 lists only the kinds that it changes or adds.
 inline std::vector<FactRule> fact_rules(std::uint16_t texts = 1) {
-  std::ifstream in(std::string(BAOLIAN_SOURCE_DIR) + "/docs/spec/formats.md");
+  std::ifstream in(std::string(BAOLIAN_SOURCE_DIR) + "/docs/reference/evidence-texts.md");
   const std::string title = "Facts of the native contracts, texts version " + std::to_string(texts);
   std::vector<FactRule> out;
   bool is_inside = false;

@@ -1,5 +1,5 @@
-/// Sections 15 to 18 and 21 of docs/spec/formats.md: contents, events, state, facts, bills and
-/// products. They are made from the declared types; the test holds the document against them.
+/// The contents, events, state, bills and products of docs/reference/types.md. They are made from
+/// the declared types; the test holds the page against them.
 /// BAOLIAN_REWRITE=1 writes them anew.
 #include <algorithm>
 #include <cstdio>
@@ -28,10 +28,11 @@ using namespace baolian::contracts;
 
 namespace {
 
-std::string document_path() { return std::string(BAOLIAN_SOURCE_DIR) + "/docs/spec/formats.md"; }
+constexpr const char* kTypesPage = BAOLIAN_SOURCE_DIR "/docs/reference/types.md";
+constexpr const char* kTextsPage = BAOLIAN_SOURCE_DIR "/docs/reference/evidence-texts.md";
 
-std::string load() {
-  std::ifstream in(document_path());
+std::string load(const char* page) {
+  std::ifstream in(page);
   std::stringstream out;
   out << in.rdbuf();
   return out.str();
@@ -125,19 +126,7 @@ std::string example_offsets() {
 std::string sums() {
   const ClaimsDecide example = example_decide();
   const auto after = crypto::subtract(example.lines[0].balance_before, example.lines[0].payout);
-  return "### Sums without amounts\n\n"
-         "Payouts P, balances B and totals T are Pedersen commitments on ristretto255 (RFC 9496), "
-         "32 bytes in its canonical encoding, in which bit 255 is 0: C(v, r) = v\\*G + r\\*H, v an "
-         "amount in minor units below 2^63, r a number below the order L of the group and not 0, "
-         "little-endian in 32 bytes. G is the base point of the group, H the element that RFC "
-         "9496, "
-         "4.3.4, derives from the 64 bytes SHA-512(second_generator of the genesis). The identity, "
-         "32 zero bytes, is a legal balance or total, and what stands where nothing was ever "
-         "written; it is no legal P. A payout of 0 is r\\*H alone.\n\n"
-         "A payable decision moves, for each of its lines, B to B - P, and T to T + P. Whoever "
-         "knows "
-         "openings opens the results: (v_B - v_P, r_B - r_P mod L), (v_T + v_P, r_T + r_P mod "
-         "L).\n\n"
+  return "### Examples of sums\n\n"
          "H, of the second_generator `" +
          std::string(crypto::domain::kPedersenH) + "`:\n\n" +
          bytes_block("pedersen-h", crypto::pedersen_h().view()) + "r, and C(0, r):\n\n" +
@@ -279,7 +268,7 @@ std::string event_section() {
 
 std::string contents() {
   std::string out =
-      "## 15. Operations of the native contracts\n\n"
+      "## Operations of the native contracts\n\n"
       "What each operation means, who signs it and what is checked: docs/spec/contracts.md. "
       "Numbers of operations:\n\n| kind | name | |\n|---|---|---|\n";
   const auto note_of = [](Availability availability) {
@@ -345,7 +334,7 @@ std::string contents() {
 
 std::string events() {
   std::string out =
-      "## 16. Events of the native contracts\n\nBodies of the events in receipts. A code is a "
+      "## Events of the native contracts\n\nBodies of the events in receipts. A code is a "
       "receipt code of docs/reference/errors.md.\n\n";
   out += type_sections<FiledClaim, FilingRefusal, WithdrawnClaim, Alarm, DoubledInvoice, DueReport,
                        Settled, DueAccount>();
@@ -389,7 +378,7 @@ std::string deadline_kinds() {
 }
 
 std::string state_values() {
-  return "## 17. State of the native contracts\n\nValues under the keys of section 9.\n\n" +
+  return "## State of the native contracts\n\nValues under the keys of formats.md, section 9.\n\n" +
          type_sections<ChainRules, InstitutionState, MemberState, MemberKey, NonceWindow,
                        ConsentState, PersonKeyState, RecordState, RecordMarks, RecordVersion,
                        HolderState, GrantState, ProductState, CatalogState, ListsOfDay,
@@ -459,8 +448,8 @@ std::vector<std::pair<std::uint16_t, std::string>> named(std::span<const NumberR
 }  // namespace
 
 // Never written anew: what was published stays, while the tables of the source may grow.
-TEST_CASE("docs/spec/formats.md: codes and kinds of texts version 1 are frozen", "[docs][facts]") {
-  const std::string document = load();
+TEST_CASE("evidence-texts.md: codes and kinds of texts version 1 are frozen", "[docs][facts]") {
+  const std::string document = load(kTextsPage);
   const auto codes = frozen_rows(document, "codes 1");
   const auto kinds = frozen_rows(document, "kinds 1");
   CHECK(codes.size() == 153);
@@ -474,8 +463,8 @@ TEST_CASE("docs/spec/formats.md: codes and kinds of texts version 1 are frozen",
         }));
 }
 
-TEST_CASE("docs/spec/formats.md: codes and kinds of texts version 2 are frozen", "[docs][facts]") {
-  const std::string document = load();
+TEST_CASE("evidence-texts.md: codes and kinds of texts version 2 are frozen", "[docs][facts]") {
+  const std::string document = load(kTextsPage);
   const auto codes = frozen_rows(document, "codes 2");
   const auto kinds = frozen_rows(document, "kinds 2");
   CHECK(codes.size() == 39);
@@ -484,8 +473,8 @@ TEST_CASE("docs/spec/formats.md: codes and kinds of texts version 2 are frozen",
   CHECK(kinds == named(fact_kinds(2), [](std::uint16_t kind) { return kind_name(kind); }));
 }
 
-TEST_CASE("docs/spec/formats.md: the worked examples of sums and decisions decode", "[docs]") {
-  const std::string document = load();
+TEST_CASE("types.md: the worked examples of sums and decisions decode", "[docs]") {
+  const std::string document = load(kTypesPage);
   const auto element = [&](const std::string& name) {
     const Bytes bytes = block_of(document, name);
     REQUIRE(bytes.size() == GroupElement::kSize);
@@ -566,13 +555,12 @@ TEST_CASE("facts: what was checked against a statement is stated", "[facts]") {
   CHECK_FALSE(read_facts(leaf).has_value());
 }
 
-TEST_CASE("docs/spec/formats.md has the contents, events, state and facts of the source",
-          "[docs]") {
-  const std::string document = load();
+TEST_CASE("types.md has the contents, events and state of the source", "[docs]") {
+  const std::string document = load(kTypesPage);
   REQUIRE_FALSE(document.empty());
   const std::string wanted = filled(document);
   if (std::getenv("BAOLIAN_REWRITE") != nullptr) {
-    std::ofstream(document_path()) << wanted;
+    std::ofstream(kTypesPage) << wanted;
     return;
   }
   // Not CHECK(a == b): a difference would print the whole document.

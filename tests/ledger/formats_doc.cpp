@@ -1,5 +1,6 @@
 #include "ledger/formats_doc.h"
 
+#include <array>
 #include <cstdlib>
 #include <fstream>
 #include <functional>
@@ -8,7 +9,9 @@
 namespace baolian::ledger::test {
 namespace {
 
-constexpr const char* kDocument = "docs/spec/formats.md";
+constexpr std::array kPages = {"docs/spec/formats.md",      "docs/reference/types.md",
+                               "docs/reference/files.md",   "docs/reference/evidence-texts.md",
+                               "src/consensus/MESSAGES.md", "src/net/MESSAGES.md"};
 
 enum class BlockKind : std::uint8_t { table, hex };
 
@@ -52,9 +55,10 @@ std::string path_of(const std::string& relative_path) {
 
 FormatsDocument FormatsDocument::load() {
   FormatsDocument document;
-  document.text_ = read_source_file(kDocument);
+  std::string text;
+  for (const char* page : kPages) text += read_source_file(page);
   walk(
-      document.text_, [](const std::string&) {},
+      text, [](const std::string&) {},
       [&](BlockKind kind, const std::string& name, const std::string& content) {
         auto& blocks = kind == BlockKind::table ? document.tables_ : document.hex_blocks_;
         if (!blocks.emplace(name, content).second) document.repeated_.insert(name);
@@ -73,20 +77,20 @@ Bytes FormatsDocument::bytes(const std::string& name) const {
   return bytes.has_value() ? *bytes : Bytes{};
 }
 
-std::string FormatsDocument::filled(const std::map<std::string, std::string>& tables,
-                                    const std::map<std::string, std::string>& hex_blocks) const {
-  std::string out;
-  walk(
-      text_, [&](const std::string& line) { out += line + "\n"; },
-      [&](BlockKind kind, const std::string& name, const std::string& content) {
-        const auto& blocks = kind == BlockKind::table ? tables : hex_blocks;
-        const auto found = blocks.find(name);
-        out += found != blocks.end() ? found->second : content;
-      });
-  return out;
+void FormatsDocument::rewrite(const std::map<std::string, std::string>& tables,
+                              const std::map<std::string, std::string>& hex_blocks) {
+  for (const char* page : kPages) {
+    std::string out;
+    walk(
+        read_source_file(page), [&](const std::string& line) { out += line + "\n"; },
+        [&](BlockKind kind, const std::string& name, const std::string& content) {
+          const auto& blocks = kind == BlockKind::table ? tables : hex_blocks;
+          const auto found = blocks.find(name);
+          out += found != blocks.end() ? found->second : content;
+        });
+    write_source_file(page, out);
+  }
 }
-
-void FormatsDocument::save(const std::string& text) { write_source_file(kDocument, text); }
 
 std::string hex_lines(BytesView bytes) {
   std::string out;

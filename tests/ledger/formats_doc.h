@@ -1,4 +1,4 @@
-/// docs/spec/formats.md as its test sees it: text with blocks that the code fills.
+/// docs/spec/formats.md and its appendices, as their test sees them: text with blocks that the code fills.
 ///
 ///   <!-- table:NAME -->  ... <!-- end -->     a table
 ///   ```hex NAME  ...  ```                     bytes, 32 a line
@@ -15,7 +15,7 @@ namespace baolian::ledger::test {
 
 class FormatsDocument {
  public:
-  /// Reads docs/spec/formats.md of the source tree.
+  /// Reads the pages of the source tree.
   static FormatsDocument load();
 
   const std::map<std::string, std::string>& tables() const { return tables_; }
@@ -24,13 +24,11 @@ class FormatsDocument {
   const std::set<std::string>& repeated() const { return repeated_; }
   /// The bytes of a hex block. Empty if there is none.
   Bytes bytes(const std::string& name) const;
-  /// The same document with other contents of its blocks; blocks without one stay as they are.
-  std::string filled(const std::map<std::string, std::string>& tables,
-                     const std::map<std::string, std::string>& hex_blocks) const;
-  static void save(const std::string& text);
+  /// Writes these contents into the blocks of the pages; blocks without one stay as they are.
+  static void rewrite(const std::map<std::string, std::string>& tables,
+                      const std::map<std::string, std::string>& hex_blocks);
 
  private:
-  std::string text_;
   std::map<std::string, std::string> tables_;
   std::map<std::string, std::string> hex_blocks_;
   std::set<std::string> repeated_;

@@ -51,11 +51,8 @@ void compare(const std::map<std::string, std::string>& document,
 }  // namespace
 
 TEST_CASE("formats.md: every table and example is what the code says", "[formats]") {
-  FormatsDocument document = FormatsDocument::load();
-  if (should_rewrite()) {
-    FormatsDocument::save(document.filled(format_tables(), format_examples()));
-    document = FormatsDocument::load();
-  }
+  if (should_rewrite()) FormatsDocument::rewrite(format_tables(), format_examples());
+  const FormatsDocument document = FormatsDocument::load();
   CHECK(document.repeated().empty());
   compare(document.tables(), format_tables());
   compare(document.hex_blocks(), format_examples());

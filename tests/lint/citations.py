@@ -17,7 +17,6 @@ RULE_FOLDERS = (
     "src/consensus", "src/replica", "src/sim", "src/core", "src/crypto", "src/net", "src/node",
     "tests/consensus", "tests/sim", "tests/fuzz", "tests/crypto", "tests/net", "tests/node", "tests/scenarios",
 )
-PLACEHOLDERS = {"FORMATS.md"}  # in the usage of a program
 
 PAGE = re.compile(r"(?<![\w/.*-])((?:[\w.-]+/)*[\w-][\w.-]*\.md)\b(?:(?=,\s+(?P<rest>[^\n]*)))?")
 LINE_BREAK = "\v"  # stands for a line break inside a comment or a string; counts as white space
@@ -66,8 +65,6 @@ def find_page(pages: dict[str, pathlib.Path], source: pathlib.PurePath, name: st
 def check_pages(text: str, source: pathlib.PurePath, pages: dict[str, pathlib.Path]) -> Iterator[tuple[int, str]]:
     for cited in PAGE.finditer(text):
         name, line = cited[1], line_of(text, cited.start())
-        if name in PLACEHOLDERS:
-            continue
         page = find_page(pages, source, name)
         if page is None:
             yield line, f"{name} does not exist"

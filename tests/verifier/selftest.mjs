@@ -1,7 +1,7 @@
 // node selftest.mjs DIRECTORY
 //   Verifies every evidence file in DIRECTORY (all its *.json but genesis.json) with that genesis, then demands that changed files fail:
 //   single flipped bits, structured forgeries, other texts.
-// node selftest.mjs --document FORMATS.md
+// node selftest.mjs --document PAGE...
 //   Does the same with a generated chain that has all kinds of questions and operations, and checks the document's examples and tables.
 //
 // The last line is `N passed, N failed`; exit 1 if anything failed.
@@ -343,13 +343,13 @@ function testDocument(document) {
   section('SM2 and SM3', testSm);
 }
 
-const [first, second, ...more] = process.argv.slice(2);
+const [first, ...pages] = process.argv.slice(2);
 const ofDocument = first === '--document';
-if (first === undefined || more.length > 0 || ofDocument !== (second !== undefined)) {
-  process.stderr.write('usage: node selftest.mjs DIRECTORY | --document FORMATS.md\n');
+if (first === undefined || ofDocument !== pages.length > 0) {
+  process.stderr.write('usage: node selftest.mjs DIRECTORY | --document PAGE...\n');
   process.exitCode = 2;
 } else {
-  if (ofDocument) testDocument(readFileSync(second, 'utf8'));
+  if (ofDocument) testDocument(pages.map((page) => readFileSync(page, 'utf8')).join(''));
   else testDirectory(first);
   console.log(`${total.passed} passed, ${total.failed} failed`);
   process.exitCode = total.failed === 0 ? 0 : 1;
