@@ -347,6 +347,12 @@ def metrics_page() -> str:
 # --------------------------------------------------------------------------------------------------
 
 
+def written_pages(generated: dict[str, str]) -> str:
+    """A list of the folder's other pages, by their titles."""
+    pages = sorted(page for page in (ROOT / "docs/reference").glob("*.md") if page.stem != "README" and f"docs/reference/{page.name}" not in generated)
+    return "".join(f"- [{page.read_text(encoding='utf-8').splitlines()[0].removeprefix('# ')}]({page.name})\n" for page in pages)
+
+
 def generated_files(programs: pathlib.Path) -> dict[str, str]:
     openapi = subprocess.run([programs / "baoliand", "--openapi"], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
     pages = [
@@ -360,7 +366,8 @@ def generated_files(programs: pathlib.Path) -> dict[str, str]:
     out = {f"docs/reference/{name}.md": f"# {title}\n\n{text}This page is [generated from the source](README.md).\n" for name, title, _, text in pages}
     index = table("page | source", ((f"[{title}]({name}.md)", source) for name, title, source, _ in pages))
     out["docs/reference/README.md"] = (f"# Reference\n\n{index}These pages and [openapi.json](../openapi.json) are generated. To change a text, edit its source, "
-                                       "build,\nand run `tools/reference.py FOLDER` with the folder of the built programs.\n")
+                                       "build,\nand run `tools/reference.py FOLDER` with the folder of the built programs.\n\n"
+                                       f"## Further pages\n\n{written_pages(out)}")
     return {**out, "docs/openapi.json": openapi}
 
 
