@@ -101,8 +101,8 @@ def time_routes(world: record_access.World) -> tuple[Times, list[str]]:
         if route["method"] == "GET" and route["path"] in paged:
             line.target += f"{'&' if '?' in line.target else '?'}limit={PAGE}"
         for profile in line.profiles:
-            def call(profile: str = profile, method: str = route["method"], line: record_access.Line = line) -> bool:
-                return bool(world.send(profile, method, line.target, line.body)[0] < 500)
+            def call(profile: str = profile, method: str = route["method"], target: str = line.target, body: object = line.body) -> bool:
+                return bool(world.send(profile, method, target, body)[0] < 500)
 
             times[f"{name} as {profile}"] = median_ms(call) or 1000.0 * LIMIT_S
     return times, untimed

@@ -56,8 +56,12 @@ export async function open(member, tls = {}) {
     if (answer.headers.connection === 'close') socket.destroy();
     return { status: answer.statusCode, body: answerBody };
   }
-  let last = Promise.resolve();
-  const send = (...asked) => (last = last.catch(() => {}).then(() => exchange(...asked)));
+  let previous = Promise.resolve();
+  function send(...asked) {
+    const answer = previous.then(() => exchange(...asked));
+    previous = Promise.allSettled([answer]).then(() => {});
+    return answer;
+  }
   return { header, send, [Symbol.dispose]: () => socket.destroy() };
 }
 

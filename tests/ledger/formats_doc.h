@@ -1,4 +1,4 @@
-/// docs/spec/formats.md and its appendices, as their test sees them: text with blocks that the code fills.
+/// docs/spec/formats.md and its appendices: text with blocks that the code fills.
 ///
 ///   <!-- table:NAME -->  ... <!-- end -->     a table
 ///   ```hex NAME  ...  ```                     bytes, 32 a line
