@@ -10,6 +10,7 @@ A list is asked for its first page, as the console does. Whole lists are exports
 
 The claims and policies are copies (baolian_copy_claims). Every node has them in its chain, but only the insurer has their local rows."""
 import argparse
+import functools
 import json
 import os
 import pathlib
@@ -86,6 +87,10 @@ def plain_request(world: record_access.World, method: str, path: str) -> record_
     return next((record_access.Line(target, profiles=(one,)) for one in users), None)
 
 
+def is_answered(world: record_access.World, profile: str, method: str, line: record_access.Line) -> bool:
+    return bool(world.send(profile, method, line.target, line.body)[0] < 500)
+
+
 def time_routes(world: record_access.World) -> tuple[Times, list[str]]:
     lines = record_access.routes(world)
     described = world.ask(record_access.ADJUSTER, "GET", "/openapi.json")["paths"]
@@ -101,10 +106,8 @@ def time_routes(world: record_access.World) -> tuple[Times, list[str]]:
         if route["method"] == "GET" and route["path"] in paged:
             line.target += f"{'&' if '?' in line.target else '?'}limit={PAGE}"
         for profile in line.profiles:
-            def call(profile: str = profile, method: str = route["method"], target: str = line.target, body: object = line.body) -> bool:
-                return bool(world.send(profile, method, target, body)[0] < 500)
-
-            times[f"{name} as {profile}"] = median_ms(call) or 1000.0 * LIMIT_S
+            answers = functools.partial(is_answered, world, profile, route["method"], line)
+            times[f"{name} as {profile}"] = median_ms(answers) or 1000.0 * LIMIT_S
     return times, untimed
 
 

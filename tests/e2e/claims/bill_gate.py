@@ -347,7 +347,7 @@ def two_resident_numbers(net):
 
 
 def large_file(net):
-    call = net.begin_post(CLERK, REPORT, file_of(*(stay(new_person(), f"K{i}", {f"10{i:03}": 500}) for i in range(200))))
+    call = net.begin_post(CLERK, REPORT, file_of(*(stay(new_person(), f"K{i}", {f"10{i:03}": 500}) for i in range(800))))
     network.wait_for("the first stay of the file", 60, lambda: stays_of(net, "K0"), every=0.05)
     alone = passes(net, stay(new_person(), "L", {"1101": 500}))
     reports = net.answer_of(call)[1]["discharges"]
