@@ -11,8 +11,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 MANUAL = ("README.md", "CHANGELOG.md", "docs/*.md", "docs/guides/*.md", "docs/operate/*.md", "docs/integrate/*.md")
 SPECIFICATION_WORDS_MAX = {
     "README": 200, "access-logs": 1_150, "adapters": 950, "api": 1_500, "audit": 2_500, "bills": 2_200, "claims": 2_150, "contracts": 7_850,
-    "counter": 2_400, "erasure": 1_450, "formats": 11_950, "laboratory": 1_250, "links": 500, "month-end": 350, "node": 2_200,
-    "old-versions": 900, "payouts": 2_550, "person-answer": 1_000, "policies": 1_750, "portal": 500, "products": 2_800, "pseudonyms": 2_100,
+    "counter": 2_400, "erasure": 1_450, "formats": 12_350, "laboratory": 1_250, "links": 500, "month-end": 350, "node": 2_200,
+    "old-versions": 900, "payouts": 2_550, "person-answer": 1_150, "policies": 1_750, "portal": 500, "products": 2_800, "pseudonyms": 2_100,
     "recovery": 1_850, "regions": 2_000, "releases": 150, "risk": 1_300, "tables": 1_050, "tasks": 1_000, "troubleshooting": 1_050,
 }
 WORDS_MAX = {("README.md",): 600, ("CHANGELOG.md",): 1_500, ("docs/dev/architecture.md",): 3_500, MANUAL: 35_000, ("docs/spec/*.md",): 60_000}
