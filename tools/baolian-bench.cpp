@@ -39,11 +39,10 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
          "the nodes")
       ->check(CLI::IsMember({"readings", "exchanged", "mixed", "paid", "enrolment", "gateway"}))
       ->capture_default_str();
-  app.add_option(
-      "--network", settings.network,
-      "directory of `baolian network init --departments 4` whose nodes run; without it a "
-      "network of the bench's own, started and ended by it. Its records stay on that chain for "
-      "ever: never name one in use");
+  app.add_option("--network", settings.network,
+                 "directory of a running network of `baolian network init --departments 4`; "
+                 "default: the bench starts its own. The bench's records stay on the chain for "
+                 "ever, so never name a network in use");
   add_setting(app, "--validators", settings.validators, "nodes that vote");
   add_setting(app, "--observers", settings.observers, "nodes that follow");
   app.add_option("--consensus", consensus, "pbft or raft")
@@ -60,8 +59,8 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
   app.add_option("--protocol-version", "of the network; only 4")
       ->type_name("UINT")
       ->check(CLI::IsMember({crypto::kProtocolVersionReleased}));
-  add_setting(app, "--ops-per-tx", settings.ops_per_tx, "operations a signature");
-  add_setting(app, "--tx-per-call", settings.tx_per_call, "transactions an HTTPS request");
+  add_setting(app, "--ops-per-tx", settings.ops_per_tx, "operations per signature");
+  add_setting(app, "--tx-per-call", settings.tx_per_call, "transactions per HTTPS request");
   add_setting(app, "--persons-per-call", settings.persons_per_call, "enrolment: persons a request");
   add_setting(app, "--stays-per-call", settings.stays_per_call, "paid: stays in a file");
 }
@@ -71,9 +70,10 @@ void add_load_options(CLI::App& app, bench::Settings& settings, std::string& fau
   add_setting(app, "--clients", settings.clients, "requests under way at most");
   add_setting(app, "--rate", settings.rate_per_s,
               "operations a second; 0: each client sends again when it has its answer");
-  app.add_option("--background-rate", settings.background_rate,
-                 "readings a second beside paid, enrolment or gateway; --ops-per-tx is theirs");
-  app.add_option("--curve", settings.curve, "such rates one after the other, for example 2000,4000")
+  app.add_option(
+      "--background-rate", settings.background_rate,
+      "readings a second beside paid, enrolment or gateway; --ops-per-tx applies to them");
+  app.add_option("--curve", settings.curve, "values of --rate to run in turn, such as 2000,4000")
       ->delimiter(',');
   app.add_option("--plot", settings.plot_file, "SVG of latency against throughput");
   app.add_option("--overload", settings.overload,
@@ -91,7 +91,7 @@ void add_load_options(CLI::App& app, bench::Settings& settings, std::string& fau
   add_setting(app, "--duration", settings.duration_s, "measured seconds");
   add_setting(app, "--records", settings.records, "records that are read");
   add_setting(app, "--subjects", settings.subjects,
-              "persons whose they are; paid: who are insured");
+              "persons who own the records; paid: insured persons");
   add_setting(app, "--other-records", settings.other_records, "further records that are not read");
   add_setting(app, "--seed", settings.seed, "of what is drawn");
   add_setting(app, "--sample", settings.sample, "operations whose evidence is verified offline");

@@ -189,7 +189,8 @@ void add_range_options(CLI::App& app, RunOptions& run, Words& words) {
 
 void add_cut_options(CLI::App& app, RunOptions& run, Words& words) {
   auto& cut = run.config.cut;
-  app.add_option("--cut-node", cut.node, "whose power goes with --cut-step or --cut-sweep");
+  app.add_option("--cut-node", cut.node,
+                 "the node that loses power with --cut-step or --cut-sweep");
   app.add_option("--cut-step", cut.step,
                  "the power goes at this step of the node's writing: a record, a sync, a block, a "
                  "flush");
@@ -217,8 +218,8 @@ void add_claims_options(CLI::App& app, ClaimsConfig& claims, Words& words) {
 
 void add_twins_options(CLI::App& app, sim::TwinsConfig& twins, Words& words) {
   auto* flag = app.add_flag("--twins", words.plays_twins,
-                            "engines only, F validators there twice; --first-seed and --seeds "
-                            "number the scenarios");
+                            "consensus engines only, with F validators that run twice; "
+                            "--first-seed and --seeds number the scenarios");
   app.add_option("--rounds", twins.rounds, "with --twins: partitions in a row")
       ->needs(flag)
       ->check(CLI::Range(1, 7));

@@ -123,10 +123,10 @@ int run(int argc, char** argv) {
                "baolian");
   app.footer(
       "Exit codes: 0 done, 1 failed, 2 usage, 3 refused by the chain or the node, 4 node not\n"
-      "reachable, 5 evidence does not verify or a node's data is damaged, 6 whole but behind the\n"
+      "reachable, 5 evidence does not verify or a node's data is damaged, 6 intact but behind the\n"
       "checkpoint. Every command has --help.");
   app.set_version_flag("--version", baolian::node::version_text());
-  app.add_option("--profile", context.profile_path, "who asks which node (JSON, by network init)")
+  app.add_option("--profile", context.profile_path, "the file that names your key and your node")
       ->envname("BAOLIAN_PROFILE");
   app.add_flag("--json", context.json, "answers as JSON for programs");
   app.add_option("--timeout-ms", context.timeout_ms, "how long to wait for an answer");

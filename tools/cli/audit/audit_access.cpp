@@ -282,12 +282,11 @@ struct PersonOptions {
     add_period_options(command, query);
     command
         .add_flag("--show-number", shows_number,
-                  "with --prove: the evidence names the person's number, on the signed word of the "
-                  "bureau")
+                  "the evidence names the person's number, on the signed word of the bureau")
         ->needs(command.get_option("--prove"));
     command
         .add_flag("--single-file", is_single_file,
-                  "with --prove, at a bureau or regulator: the whole answer in one signed file")
+                  "at a bureau or regulator: the whole answer in one signed file")
         ->needs(command.get_option("--prove"));
   }
 };

@@ -204,10 +204,9 @@ bool holds(const json& answer) {
 void add_claim(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("claim", "Why a claim paid this amount: for the regulator");
   command->footer(
-      "Opens the escrow of each decision and compares it with the commitments on the chain. With\n"
-      "--recompute the bill is opened too and the payout computed again; request the bill before.\n"
-      "It also replays the policy year, which can need further bills.\n"
-      "The insurer's own staff asks `baolian claim explain`.\n\n"
+      "Opens the escrow of each decision and compares it with the commitments on the chain.\n"
+      "--recompute needs the bill: run `audit request-bill` first. It also replays the policy\n"
+      "year, which can need further bills. The insurer's own staff uses `claim explain`.\n\n"
       "Examples:\n"
       "  baolian audit claim 41d0aa17 --reason 投诉-2026-118\n"
       "  baolian audit claim 41d0aa17 --recompute --language zh\n"
@@ -221,7 +220,7 @@ void add_claim(CLI::App& group, Context& context) {
   command->add_option("--prove", options->prove, "write evidence of the claim's history");
   command
       ->add_flag("--show-amounts", options->shows_amounts,
-                 "with --prove: the evidence opens the decisions, with amounts and reasons")
+                 "the evidence opens the decisions, with amounts and reasons")
       ->needs(command->get_option("--prove"));
   command->callback([options, &context] {
     const auto answer = ask_claim(context, *options);

@@ -101,7 +101,8 @@ void add_log_command(CLI::App& group, Context& context, const char* name, const 
   query->kind = kind;
   command
       ->add_option(id_option, query->id,
-                   "64 hexadecimal digits; an institution's name; a person as in evidence")
+                   "64 hexadecimal digits; or, if the list is of an institution or person, the "
+                   "name or pseudonym")
       ->required();
   command->add_option("--kind", query->kind, "another kind of list (docs/spec/formats.md)");
   add_window_options(*command, *query);

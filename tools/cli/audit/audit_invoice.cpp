@@ -184,9 +184,8 @@ void add_question(CLI::App& group, Context& context) {
 void add_invoice_command(CLI::App& audit_group, Context& context) {
   auto* command = audit_group.add_subcommand("invoice", "Whether an invoice was submitted twice");
   command->footer(
-      "--code is the code printed on a tax invoice; an invoice with a number of the hospital's "
-      "own\n"
-      "needs --hospital instead. The question is recorded like one about a person.\n\n"
+      "A tax invoice needs --code; one with the hospital's own number needs --hospital.\n"
+      "The question is recorded like one about a person.\n\n"
       "Examples:\n"
       "  baolian audit invoice --code 33010126 --number-file invoices.txt\n"
       "  baolian audit invoice --hospital hospital-a --number ZY-0001 --prove refused.json");

@@ -108,7 +108,7 @@ void run_overdue(Context& context, const AuditQuery& query) {
 void add_overdue(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("overdue", "Which deadlines were missed, and by whom");
   command->footer(
-      "The period is that in which they were due. The chain names a deadline after it passed.\n\n"
+      "Lists the deadlines that fell due in the period. The chain records one after it passed.\n\n"
       "Example:\n  baolian audit overdue --from 2026-12-01 --to 2026-12-31 --prove proof.json");
   auto query = std::make_shared<AuditQuery>();
   add_window_options(*command, *query);

@@ -121,8 +121,7 @@ void add_window_options(CLI::App& command, AuditQuery& query) {
   add_period_options(command, query);
   command.add_option(
       "--min-height", query.min_height,
-      "answer only from this certified height on: what was acknowledged there by any "
-      "node is in the answer");
+      "answer only once the node has this certified block, so that no earlier write is missing");
 }
 
 Result<Period> until_now(Period period) {
@@ -356,9 +355,9 @@ void print_gaps(const json& answer) {
 
 void NumberOptions::add_to(CLI::App& command, const char* what) {
   auto* text = command.add_option("--number", number, what);
-  auto* input = command.add_option("--number-file", file,
-                                   "the same from a file, or - for standard input: it then appears "
-                                   "neither in the process list nor in the shell's history");
+  auto* input = command.add_option(
+      "--number-file", file,
+      "the same from a file; - = stdin. Keeps it out of the process list and the shell's history");
   text->excludes(input);
 }
 

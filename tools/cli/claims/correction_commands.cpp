@@ -90,14 +90,14 @@ void print_overpayments(const json& answer) {
 }  // namespace
 
 void add_correction_commands(CLI::App& group, Context& context) {
-  CLI::App& changes = add_command<v1::CompareVersions>(
-      group, context,
-      {"changes", "What a correction changed in the bill",
-       "Compares the two newest versions that your insurer has, or those that you name. The\n"
-       "access to both is recorded in your name.\n\nExamples:\n"
-       "  baolian claim changes 41d0…\n"
-       "  baolian claim changes 41d0… --from 1 --to 3"},
-      print_bill_changes);
+  CLI::App& changes =
+      add_command<v1::CompareVersions>(group, context,
+                                       {"changes", "What a correction changed in the bill",
+                                        "The access to both versions is recorded in your name.\n\n"
+                                        "Examples:\n"
+                                        "  baolian claim changes 41d0…\n"
+                                        "  baolian claim changes 41d0… --from 1 --to 3"},
+                                       print_bill_changes);
   for (const char* name : {"--from", "--to"}) changes.get_option(name)->check(CLI::Range(1, 65536));
 
   add_command<v1::ListOverpayments>(

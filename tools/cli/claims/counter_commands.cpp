@@ -208,7 +208,7 @@ Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
 }
 
 void add_rejected_command(CLI::App& group, Context& context) {
-  auto* rejected = group.add_subcommand("rejected", "Stays whose newest file may not be reported");
+  auto* rejected = group.add_subcommand("rejected", "Stays whose newest file may be unreported");
   rejected->footer(
       "The tasks about bills, as 'baolian task list' has them. Compare the stay with the billing\n"
       "system. Send the right bill, or close the entry if the reported one is right.\n"

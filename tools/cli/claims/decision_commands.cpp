@@ -136,13 +136,13 @@ void add_supplement(CLI::App& group, Context& context) {
       "  {\"items\": [{\"item\": 0, \"class\": \"C\"}],\n"
       "   \"lines\": [{\"invoice\": 0, \"name\": \"床位费\", \"code\": \"110900001\",\n"
       "              \"amount\": \"75.00\", \"class\": \"B\"}]}\n"
-      "--paper is any document; an adjuster reads it. The record is sealed in this\n"
-      "institution's vault.\n\n"
+      "The node seals either file in this institution's vault.\n\n"
       "Examples:\n  baolian claim supplement 41d0… --facts classes.json\n"
       "  baolian claim supplement 41d0… --paper receipt.pdf");
   const auto id = add_required(*command, "claim", "claim id");
   const auto file = add_optional(*command, "--facts", "facts for the automatic decision (JSON)");
-  const auto paper = add_optional(*command, "--paper", "a supporting document for adjusters");
+  const auto paper =
+      add_optional(*command, "--paper", "any supporting document; an adjuster reads it");
   command->get_option("--facts")->excludes("--paper");
   command->callback([id, file, paper, &context] {
     show(context, supplement(context, *id, *file, *paper),
@@ -254,7 +254,7 @@ void add_payment_outcome(CLI::App& group, Context& context) {
       group, context,
       {"outcome",
        "Record what the bank says about an order",
-       "For an order without an answer that is held or was tried three times. Ask the bank first,\n"
+       "For an unanswered order that is held or was tried three times. Ask the bank first,\n"
        "and have it stop an order that is still open. --reference also books an order that you\n"
        "paid by hand, because the bank refuses it or the node has no payment_program. A reference\n"
        "that is booked already needs --accept. --returned reverses a payment. A new order then\n"
@@ -263,7 +263,7 @@ void add_payment_outcome(CLI::App& group, Context& context) {
        "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071\n"
        "  baolian payment outcome 41d0… --decision 1 --returned --reference BANK-0071",
        {{"claim", "--decision: as in 'payment list'",
-         "--reference: the bank has paid, with this one",
+         "--reference: the bank has paid, under this reference",
          "--unpaid: the bank has not paid, and will not", "--returned", "--reason", "--accept"}}},
       print_payment_outcome);
 }
@@ -283,14 +283,10 @@ void add_payment_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "payment", "Payments of an insurer");
   auto* list = group->add_subcommand("list", "Every payment with its state at the payment service");
   list->footer(
-      "The table has no amounts: it is a list to work with, and nothing is recorded. --amounts "
-      "adds\n"
-      "them, and the access to each claim is recorded in your name. --json has them without being\n"
-      "asked, unless --no-amounts is given. With amounts you get the newest payments of the "
-      "period;\n"
-      "--limit says how many. A payment is what a decision adds to the payout. Money that a "
-      "person\n"
-      "returned is negative; payouts to hospitals are in 'account list'.\n"
+      "The table has amounts only with --amounts; --json has them unless you give --no-amounts.\n"
+      "With amounts, the access to each claim is recorded in your name.\n"
+      "A payment is what a decision adds to the payout. Money that a person returned is\n"
+      "negative; payouts to hospitals are in 'account list'.\n"
       "Compare the bank's statement with 'journal list'.\n\nExamples:\n"
       "  baolian payment list\n"
       "  baolian payment list --from 2026-12-01 --to 2026-12-31 --amounts");
@@ -327,9 +323,8 @@ void add_payout_command(CLI::App& audit_group, Context& context) {
   auto* command = audit_group.add_subcommand("payout", "Compute a claim's payouts again");
   command->footer(
       "--open opens the bill (a recorded access) and every commitment of the decision, runs the\n"
-      "engine on the same inputs and compares to the last minor unit. It\n"
-      "also replays the policy year, and names each approved benefit that the replay no longer "
-      "gives.\n\n"
+      "engine on the same inputs, and compares the amounts exactly. It also replays the policy\n"
+      "year, and names each approved benefit that differs.\n\n"
       "Example:\n  baolian audit payout 41d0… --open");
   const auto id = add_required(*command, "claim", "claim id");
   const auto open = add_switch(*command, "--open", "open the amounts: for auditors of the insurer");

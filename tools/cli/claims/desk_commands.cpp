@@ -201,8 +201,8 @@ void add_claim_options(CLI::App& group, Context& context) {
        "41d0…\n  baolian "
        "claim options 41d0… --answer C",
        {{"claim", "--answer=answers: to the first question; repeated, to the next ones",
-         "--diagnosis=diagnoses: CODE=CANDIDATE: the questions if it means this",
-         "--fact=facts: FACT=VALUE: the questions if this is entered"}}},
+         "--diagnosis=diagnoses: CODE=CANDIDATE: assume that the diagnosis means this",
+         "--fact=facts: FACT=VALUE: assume this fact"}}},
       [&context](const json& answer) { print_claim_options(answer, bill_money(context)); });
 
   add_command<v1::ListSignedProposals>(

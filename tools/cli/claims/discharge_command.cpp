@@ -358,7 +358,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; or the calls of the national insurance interface\n"
-      "(docs/integrate/national-interface.md); in UTF-8, or as --encoding says.\n\nExamples:\n"
+      "(docs/integrate/national-interface.md). The default encoding is UTF-8.\n\n"
+      "Examples:\n"
       "  baolian discharge examples/discharges/published_case.json\n"
       "  baolian discharge Patient.ndjson Encounter.ndjson Claim.ndjson Condition.ndjson\n"
       "  baolian --json discharge bundle.json --dry-run --currency USD --base-cost-item");
@@ -372,8 +373,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
   add_sender_option(*command, options->sender);
   command->add_flag("--base-cost-item", options->base_cost_item,
                     "where the items of an invoice are less than its total, add one line of the\n"
-                    "difference, named as added: Synthea puts an encounter's base cost into the\n"
-                    "total only. Said as the warning base_cost_item_added");
+                    "difference, named as added: Synthea puts an encounter's base cost into the "
+                    "total only. Warns with base_cost_item_added");
   command->add_option("--currency", options->currency,
                       "with --dry-run: ISO 4217 code the amounts must be in, or 'any'");
   command->add_option("--utc-offset", options->utc_offset_minutes,

@@ -388,16 +388,13 @@ void add_entries(CLI::App& command, ReviewOptions& options) {
 void add_review(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("review", "Decide a claim that waits for an adjuster");
   command->footer(
-      "The node opens the bill (a recorded access), decides by the product with your ruling, and\n"
-      "you sign the decision with your own key; then the hospital countersigns. If its node is\n"
-      "away, the decision is made when it is back; you need not come back. After a requested\n"
-      "review, and for a payout above the product's person_above, a second adjuster signs the "
-      "same\n"
-      "proposal (--proposal, the first one's JSON answer). Whoever enrolled the person cannot "
-      "sign.\n"
-      "--preview shows the bill and what the ruling would pay, and why; nothing is signed. Items\n"
-      "count from 1, as it shows them. A referral reason, such as a duplicate, stops the\n"
-      "command until you accept it.\n\n"
+      "The node opens the bill (a recorded access) and applies the product with your ruling.\n"
+      "You sign the decision, and the hospital countersigns it. If the hospital's node is away,\n"
+      "the decision is made when it is back; you need not repeat the command.\n"
+      "A second adjuster signs with --proposal after a requested review, and for a payout\n"
+      "above the product's person_above. Whoever enrolled the person cannot sign.\n"
+      "Items count from 1, as --preview shows them. A referral reason, such as a duplicate,\n"
+      "stops the command until you accept it.\n\n"
       "Examples:\n"
       "  baolian claim review 41d0… --reason 诊断已人工核对 --preview\n"
       "  baolian claim review 41d0… --reason 已核对病历 --diagnosis K80.200=K80.500\n"
@@ -416,7 +413,8 @@ void add_review(CLI::App& group, Context& context) {
                       "its id from 'claim proposals', or the JSON answer of the first signer");
   command->add_option("--language", options->language, "en or zh")
       ->check(CLI::IsMember({"en", "zh"}));
-  command->add_flag("--preview", options->is_preview, "show the decision and sign nothing");
+  command->add_flag("--preview", options->is_preview,
+                    "show the bill, the payout and its reasons; sign nothing");
   command->add_flag("--pay-nothing", options->may_pay_nothing,
                     "sign also a decision that accepts the claim and pays 0.00");
   add_accept_option(*command, options->accept);
@@ -589,21 +587,10 @@ void add_close_case(CLI::App& group, Context& context) {
        "'overpayment' ends by itself at 0. Close it if you will not ask the person for the money.\n"
        "Later bills of the policy year still set it off.\n"
        "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
-       "The next two tasks are of protocol version 3. On version 4, run 'policy recompute'.\n\n"
-       "A payout that differs from the terms: settle the difference outside the network, then\n"
-       "close the task. No money moves. The difference of 'year_differs' then counts as settled,\n"
-       "and the task opens again if a later bill sets it off too. Tell later payers before you\n"
-       "collect an excess: they have deducted it.\n\n"
-       "Overpayment: close the task if you will not ask the person for it. It stays paid. Later "
-       "bills\n"
-       "of the policy year pay less only under a yearly deductible or a benefit per year, not "
-       "under\n"
-       "a daily benefit or a deductible per claim. If it comes back, use 'claim money-back'.\n"
-       "If the bank order is held, use 'claim lower-payment'.\n\n"
-       "A correction of a bill that was decided before protocol version 3: what was paid stays "
-       "paid.\n"
-       "Speak with the hospital, then close the task.\n"
-       "The letters of the claim are held back until you give --same-person.\n\n"
+       "A year with decisions of protocol version 3 can have tasks such as 'year_differs'\n"
+       "(docs/spec/tasks.md, Old payouts). Closing one moves no money: run 'policy recompute'.\n\n"
+       "'bill_corrected': a payout from before protocol version 3 is final. Speak with the\n"
+       "hospital first. The node holds the claim's letters until you give --same-person.\n\n"
        "Example:\n  baolian claim close-case 41d0… --case overpayment --reason 经批准不再追回",
        {{"claim", "--reason", "--same-person", "--pay-in-full", "--case"}}},
       print_closed_case);

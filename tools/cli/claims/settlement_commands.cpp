@@ -468,8 +468,8 @@ void add_bill_options(CLI::App& command, SettleOptions& options) {
 void add_draft_commands(CLI::App& group, Context& context) {
   auto* send = group.add_subcommand("send", "Put a bill on the counter's list of drafts");
   send->footer(
-      "Nothing is reported. The bill replaces the drafts that it follows. After 14 days it\n"
-      "becomes a task.\n\n"
+      "Nothing is reported. The bill replaces the drafts that it follows. A draft becomes\n"
+      "a task after 14 days.\n\n"
       "Example:\n  baolian counter send bill.json");
   auto* options = add_action<SettleOptions>(*send, context, send_draft, print_sent_draft);
   send->add_option("file", options->file, "as for 'counter settle'")->required();
@@ -537,7 +537,7 @@ void add_commands_that_report(CLI::App& group, Context& context) {
       "code 3).\n"
       "A correction has all invoices of the stay, and shows what it replaces: by the old invoice,\n"
       "a later meta.lastUpdated, or --bill-version.\n"
-      "The newest file again changes nothing.\n\n"
+      "Sending the newest file again changes nothing.\n\n"
       "Examples:\n  baolian counter settle bill.json\n"
       "  baolian counter settle bill.json --region 330200 --form 2026-0412\n"
       "  baolian counter settle corrected.json");

@@ -280,11 +280,10 @@ void run_restore(Context& context, const RestoreArguments& arguments) {
 void add_backup(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("backup", "Copy a node's files, also while it runs");
   command->footer(
-      "Makes a new folder below --to with the configuration, the keystore and all files of the\n"
-      "node except the chain and the consensus log. Files that did not change since the earlier\n"
-      "backup there are links to it and take no space; each backup is complete by itself, so old\n"
-      "ones can be removed with --keep-days or rm -r.\n"
-      "The consensus log is never copied: a validator with an old one would forget its votes.\n\n"
+      "Makes a new folder below --to with the configuration, the keystore and the node's files.\n"
+      "It leaves out the chain, and the consensus log: a validator with an old log would forget\n"
+      "its votes. Unchanged files are links to the earlier backup and take no space. Each backup\n"
+      "is complete by itself, so you can remove old ones with rm -r.\n\n"
       "Example, once a day:\n"
       "  baolian backup --config /etc/baolian/node.toml --to "
       "/var/backups/baolian");

@@ -220,8 +220,9 @@ void add_plan_commands(CLI::App& group, Context& context) {
   three->add_option("--config", approving->config,
                     "node.toml of a stopped survivor: counts the approvals by its chain");
   three->footer(
-      "More than two thirds of the institutions with a validator must sign. A key signs "
-      "one plan\nan epoch.\nExample:\n"
+      "More than two thirds of the institutions with a validator must sign. A key signs only one\n"
+      "plan in an epoch.\n"
+      "Example:\n"
       "  baolian --profile hospital-a-security.json emergency approve plan.json");
 }
 

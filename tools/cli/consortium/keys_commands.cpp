@@ -620,9 +620,8 @@ void add_forget_command(CLI::App& group, Context& context) {
   auto* command =
       group.add_subcommand("forget-old", "Remove the pseudonym keys from before the key holders");
   command->footer(
-      "Possible three years after the key holders' first keys began. Afterwards only the bureau "
-      "and\n"
-      "the regulator find a person's visits of the time before.\n\n"
+      "Run it three years after the key holders' first keys began, or later. Afterwards only\n"
+      "the bureau and the regulator find a person's visits from before those keys.\n\n"
       "Example:\n  baolian keys forget-old --config nodes/hospital-a/node.toml");
   auto* options = add_action<KeysPassOptions>(
       *command, context, forget_old,

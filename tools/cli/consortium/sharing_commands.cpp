@@ -196,9 +196,9 @@ void print_published(const json& answer) {
 void add_sharing_commands(CLI::App& product_group, Context& context) {
   auto* approve = product_group.add_subcommand("approve", "Read and sign a shared product");
   approve->footer(
-      "Shows the terms and the share of your institution. With --sign the file gets your own\n"
-      "signature; that needs a data officer or a compliance officer. A product with more than\n"
-      "four co-insurers has no file: it is published first, and --sign publishes the approval.\n\n"
+      "Shows the terms and the share of your institution. A data officer or a compliance officer\n"
+      "signs the file. A product with more than four co-insurers has no file: it is published\n"
+      "first, and --sign publishes the approval.\n\n"
       "Examples:\n"
       "  baolian product approve shared.json\n  baolian product approve shared.json --sign\n"
       "  baolian product approve 示范市惠民保 --sign");

@@ -268,7 +268,7 @@ void add_erasure_commands(CLI::App& app, Context& context) {
   erase
       ->add_option(
           "--confirm-destruction", request->in.confirm_destruction,
-          "decide this referral reason, for which 'audit erasure' lists the record as held")
+          "the warning, such as other_person, with which 'audit erasure' lists the record as held")
       ->needs("--record")
       ->excludes("--person", "--person-file", "--form", "--check", "--cancel");
   on_run(*erase, context, [&context, request] { return run_record_erase(context, *request); });

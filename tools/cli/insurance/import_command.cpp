@@ -436,10 +436,9 @@ void add_import_command(CLI::App& policy_group, Context& context) {
   command->footer(
       "Reads CSV or .xlsx by its headings: 身份证号, and optionally 姓名, 出生日期, 保费, 版本, "
       "生效日期,\n"
-      "监护人身份证号, 缴费方式, 缴费人证件号, 增减, 区县. The whole list is checked first. Bad "
-      "lines go to\n"
-      "FILE.refused.xlsx, and the exit code is then 1. Repeating the command insures nobody "
-      "twice.\nIf a column or row is not known, a terminal asks, and a script needs --accept.\n\n"
+      "监护人身份证号, 缴费方式, 缴费人证件号, 增减, 区县. The whole list is checked first.\n"
+      "Exit code 1 if a line is refused. Repeating the command insures nobody twice.\n"
+      "If a column or row is not known, a terminal asks, and a script needs --accept.\n\n"
       "Examples:\n"
       "  baolian policy import list.xlsx --product 9a… --from 2027-01-01 --to 2027-12-31\n"
       "  baolian policy import list.csv --check --product product.json \\\n"
@@ -465,7 +464,7 @@ void add_import_command(CLI::App& policy_group, Context& context) {
                     "only check the list, not the persons' policies, deaths or consents");
   command->add_flag("--again", options->again, "also insure persons whose policy ended early");
   command->add_flag("--new-policy-year", options->new_policy_year,
-                    "the same, but refuse a policy that would continue the ended one's year");
+                    "as --again, but refuse a policy that would continue the ended one's year");
   on_run(*command, context, [&context, options] { return import_list(context, *options); });
 }
 

@@ -211,7 +211,7 @@ void add_prepare(CLI::App& group, Context& context) {
       group.add_subcommand("enrol-past", "Prepare an enrolment whose cover starts in the past");
   command->footer(
       "Writes a file and enrols nobody. An officer of the bureau signs the file (policy approve),\n"
-      "then it is sent (policy send). Persons' numbers are sealed to the bureau in it.\n\n"
+      "then it is sent (policy send). Only the bureau can read the ID numbers in it.\n\n"
       "Example:\n  baolian policy enrol-past --product 9a… --person-file persons.csv \\\n"
       "    --from 2026-01-01 --to 2026-12-31 --output past.json");
   auto options = std::make_shared<EnrolOptions>();

@@ -75,8 +75,8 @@ void EnrolOptions::add_to(CLI::App& command) {
   command.add_option("--product-version", product_version,
                      "of the product; default the newest that has the day of --from");
   command.add_flag("--skip-enrolled", skip_enrolled,
-                   "leave out persons who have a policy of this product for these days already;\n"
-                   "without it such a list is refused, since it would pay twice");
+                   "skip persons who already have this product for these days; otherwise the node "
+                   "refuses the list, since it would pay twice");
   command.add_flag("--again", again, "also insure a person whose death was recorded by mistake");
   command.add_flag("--new-policy-year", new_policy_year,
                    "refuse a policy that would continue the year of one that ended early");
@@ -293,8 +293,9 @@ void add_confirm(CLI::App& group, Context& context) {
   auto* command =
       group.add_subcommand("confirm", "Ask the attestor again about consents without effect");
   command->footer(
-      "Evidence may have come after the enrolment: a code, or the bureau's list. Without policies\n"
-      "all of this insurer's are asked about whose consent has no effect.\n\nExamples:\n"
+      "Evidence may have come after the enrolment: a code, or the bureau's list. Without ids,\n"
+      "the node asks about each of this insurer's policies whose consent has no effect.\n\n"
+      "Examples:\n"
       "  baolian policy confirm\n  baolian policy confirm 7c1e… --codes codes.csv");
   const auto options = std::make_shared<ConfirmOptions>();
   on_run(*command, context, [&context, options] { return confirm(context, *options); });
@@ -339,14 +340,12 @@ void add_policy_commands(CLI::App& app, Context& context) {
   add_past_cover_commands(*group, context);
   add_policy_life_commands(*group, context);
   add_manual_review_command(*group, context);
-  auto* command = group->add_subcommand("enrol", "One policy and one consent a person");
+  auto* command = group->add_subcommand("enrol", "Enrol persons, each with a policy and a consent");
   command->footer(
-      "With attestation (the default) the node then asks the attestor of the medical-insurance\n"
-      "bureau: the consent of a person who agreed there, or whose one-time code is in --codes, "
-      "has\n"
-      "effect. Every policy is written. Without evidence its consent has no effect, and the "
-      "person\n"
-      "is asked at the first discharge.\n\nExamples, for a product whose cover may start in 2027:\n"
+      "The node writes every policy, then asks the bureau's attestor. A consent has effect if\n"
+      "the person agreed at the bureau, or has a one-time code in --codes. Any other person\n"
+      "is asked at the first discharge.\n\n"
+      "Examples, for a product whose cover may start in 2027:\n"
       "  baolian policy enrol --product 9a… --person 999999198001010011 \\\n"
       "    --from 2027-01-01 --to 2027-12-31\n"
       "  baolian policy enrol --product 9a… --person-file persons.csv --codes codes.csv \\\n"

@@ -514,8 +514,8 @@ void add_class_command(CLI::App& group, Context& context) {
 void add_payee_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("payee", "Send the payouts for a person to somebody else");
   command->footer(
-      "A data officer proposes the payee. It counts when a second user gives the same number.\n"
-      "It counts for all policies of the insured person here, also for later renewals.\n\n"
+      "A data officer proposes the payee, and a second user confirms with the same number.\n"
+      "The payee applies to all of the person's policies here, also to later renewals.\n\n"
       "Example:\n  baolian policy payee 7c1e --person-file heir.txt --form G-2027-114");
   auto* options = add_action<PayeeOptions>(*command, context, name_payee, print_payee);
   command->add_option("policy", options->policy, "its id")->required();
@@ -600,10 +600,10 @@ void print_changed(const json& answer) {
 }
 
 void add_policy_life_commands(CLI::App& policy_group, Context& context) {
-  auto* received =
-      policy_group.add_subcommand("received", "Premiums of pending policies were paid otherwise");
+  auto* received = policy_group.add_subcommand(
+      "received", "Record premiums of pending policies paid in another way");
   received->footer(
-      "After the first day of a policy, its cover begins tomorrow. Repeating is safe.\n\n"
+      "If a policy's first day has passed, its cover begins tomorrow. Repeating is safe.\n\n"
       "Example:\n  baolian policy received paid.csv");
   auto* paid = add_action<LifeListOptions>(*received, context, receive_list, print_changed);
   received->add_option("file", paid->file, "list of the insured persons; - = stdin")->required();

@@ -502,7 +502,7 @@ void add_policy_options(CLI::App& command, ExplainOptions& options) {
 void add_product_explain(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("explain", "Decide the bills of a file under a product");
   command->footer(
-      "Needs no node and changes nothing: the automatic decision, and why. Each person's\n"
+      "Shows the automatic decision and its reasons, without a node. Each person's\n"
       "stays follow each other in one policy year. Without --expense and --paid the year begins\n"
       "with the first of them. A bill with a settlement number counts as confirmed by the bureau.\n"
       "Under a family deductible, all persons of the file are one family.\n"

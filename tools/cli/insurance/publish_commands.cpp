@@ -127,7 +127,8 @@ Result<json> publish_catalog(Context& context, const PublishOptions& options) {
 void add_options(CLI::App& command, PublishOptions& options, const char* id_name) {
   command.add_option("file", options.file, "what to publish")->required();
   command.add_option(id_name, options.id,
-                     "id of an earlier version, or a product's name; without it a new id is made");
+                     "id of an earlier version, or for a product its name; default: a new id, or "
+                     "the one in a list's file");
   command.add_option("--version-number", options.version, "1, or the next one of that id")
       ->check(CLI::Range(1U, UINT32_MAX));
 }
@@ -299,7 +300,7 @@ void add_policy_show_command(CLI::App& policy_group, Context& context) {
       policy_group, context,
       {"recompute",
        "Decide the claims of a policy year again",
-       "After the change to protocol version 4, for a year with older decisions. Each claim gets\n"
+       "For a held year, or one with decisions from before protocol version 4. Each claim gets\n"
        "the benefit that today's bills, cover and order of payers give, and money can move.\n\n"
        "Example:\n  baolian policy recompute 5c…",
        {{"policy", "--accept",

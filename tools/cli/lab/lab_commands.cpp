@@ -292,7 +292,8 @@ void add_lab_choices(CLI::App& command, LabOptions& options) {
   command.add_option("--only", options.choices.only, "principal diagnoses, such as C00-C97");
   command.add_option("--counties", options.choices.counties, "for --by county: names, with commas")
       ->delimiter(',');
-  command.add_option("--noise", options.noise, "fine costs 2, medium 1 (default), coarse 0.25");
+  command.add_option("--noise", options.noise,
+                     "fine spends 2 of the budget, medium 1 (default), coarse 0.25");
 }
 
 void add_control_totals(CLI::App& command, lab::ControlTotals& totals) {
@@ -353,12 +354,13 @@ void add_lab_commands(CLI::App& app, Context& context) {
 
   CLI::App* shown = add("show", "A question and its answer", run_lab_show,
                         "Example:\n  baolian lab show 7c1e90ab --chart answer.svg");
-  CLI::App* approve =
-      add("approve", "Let the bureau's node answer a question", run_lab_approve,
-          "An answer is final. Take the control totals from the accounts.\n\nExample:\n"
-          "  baolian lab approve 7c1e90ab --class-c 812,345,678.90");
+  CLI::App* approve = add("approve", "Let the bureau's node answer a question", run_lab_approve,
+                          "An answer is final.\n\n"
+                          "Example:\n"
+                          "  baolian lab approve 7c1e90ab --class-c 812,345,678.90");
   CLI::App* bills = add("bills", "Turn an answer into bills for 'product simulate'", run_lab_bills,
-                        "Takes an answer by one amount, with or without age.\n\nExample:\n"
+                        "The question must be by one amount, with or without age.\n\n"
+                        "Example:\n"
                         "  baolian lab bills 7c1e90ab --output city.csv");
   for (CLI::App* command : {shown, approve, bills})
     command->add_option("question", options->question, "its id, or its first digits")->required();

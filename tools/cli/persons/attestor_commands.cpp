@@ -75,11 +75,11 @@ Result<json> authorize(Context& context, const AuthorizeOptions& options) {
 void add_authorize(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("authorize", "A one-time code for a person who agrees");
   command->footer(
-      "At a counter of the bureau, or of a hospital with an attestor key. The person tells the "
-      "code\n"
-      "to the institution that may then read; it is valid once and for 30 days. Consents of an\n"
-      "enrolment last two years beyond the cover, so that late bills can be claimed: choose --to\n"
-      "accordingly, or enrol with --consent-to.\n\nExamples:\n"
+      "At a counter of the bureau, or of a hospital with an attestor key. The person tells the\n"
+      "code to the grantee; it is valid once and for 30 days. Consents of an enrolment last two\n"
+      "years beyond the cover, so that late bills can be claimed: choose --to accordingly, or\n"
+      "enrol with --consent-to. --for needs no --to.\n\n"
+      "Examples:\n"
       "  baolian consent authorize --person 999999198001010011 --grantee 3f… --to 2028-12-31\n"
       "  baolian consent authorize --person-file - --grantee 3f… --to 2028-12-31\n"
       "  baolian consent authorize --person 999999198001010011 --grantee 3f… --for withdraw");
@@ -96,9 +96,10 @@ void add_authorize(CLI::App& group, Context& context) {
       ->needs(for_key);
   auto* to = options->scope.add_to(*command);
   command
-      ->add_option("--for", options->request,
-                   "the person wants to end or question something that concerns the institution:\n"
-                   "revoke a consent, withdraw a claim, a review of a claim, or end a policy")
+      ->add_option(
+          "--for", options->request,
+          "the code is for a request to the grantee: to revoke a consent, withdraw a claim,\n"
+          "review a claim or end a policy")
       ->check(CLI::IsMember({"revoke", "withdraw", "review", "end"}))
       ->each([to](const std::string&) { to->required(false); });
   command->callback([options, &context] {
@@ -236,9 +237,8 @@ void add_agreed(CLI::App& group, Context& context) {
   command->footer(
       "For an officer of the bureau. One number a line, or a table with a column of numbers. From\n"
       "then on the bureau's node confirms enrolments of these persons at the institution. No list\n"
-      "confirms a person who has withdrawn from it. --agreed-on is the day of the list; without "
-      "it,\n"
-      "the day on which this bureau first had the person on a list counts.\n"
+      "confirms a person who has withdrawn from it. Without --agreed-on, a person\n"
+      "counts as having agreed on the day this bureau first had them on a list.\n"
       "For a child, a column such as 监护人身份证号 has the number of the guardian who agreed.\n"
       "A terminal shows what was read, and asks. A script needs --accept if a column or row is\n"
       "not known.\n\n"
@@ -295,10 +295,9 @@ void add_keys(CLI::App& group, Context& context) {
       group, context,
       {"keys",
        "Persons' keys that lack evidence or are stopped",
-       "Keys for which this attestor signed without evidence that it still has: a consent that "
-       "such\n"
-       "a key signed may not be the person's. --all also lists keys that other attestors vouched\n"
-       "for. A key is stopped if the user who registered it is no data officer any more.\n\n"
+       "Lists keys that this attestor vouched for and has no evidence of: a consent that such\n"
+       "a key signed may not be the person's. A key is stopped if the user who registered it\n"
+       "is no data officer any more.\n\n"
        "Example:\n  baolian consent keys",
        {{"--all: also keys that other attestors vouched for"}},
        "keys"},

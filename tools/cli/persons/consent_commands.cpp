@@ -182,7 +182,7 @@ void add_give(CLI::App& group, Context& context) {
   command->footer(
       "At a counter of the bureau or of a hospital: --form is the number of what the person "
       "signed\n"
-      "there. An institution that would read itself needs a one-time code of the person\n"
+      "there. An institution that is itself the grantee needs the person's one-time code\n"
       "(--code-file). Without evidence nothing is recorded. The person's number never reaches\n"
       "the chain.\n\nFor an insurer, the form must say: a preview shows the insurer the hospital "
       "and the amount,\nand a payout entitles it to newer versions of that bill.\n\nExamples:\n"
@@ -211,7 +211,7 @@ void add_give(CLI::App& group, Context& context) {
                     "without a form or code: the evidence is the bureau's list");
   command->add_flag("--after-revocation", options->after_revocation,
                     "the person signed this form after the last revocation");
-  command->add_flag("!--no-automatic", options->automatic, "persons only, no programs");
+  command->add_flag("!--no-automatic", options->automatic, "only staff may read, no programs");
 }
 
 void print_form(const json& answer) {
@@ -238,7 +238,7 @@ void print_form(const json& answer) {
 void add_form(CLI::App& group, Context& context) {
   add_command<v1::ShowConsentForm>(
       group, context,
-      {"form", "The form that a consent's commitment is of",
+      {"form", "The form behind a consent's commitment",
        "For a court: the hash of \"salted\", salt and canonical form is the commitment on the\n"
        "chain. The salt is such a hash too, of \"salted\", taker_salt and the key of the employee\n"
        "who took the form down. Only a node that took the form down or attested it keeps it.\n"

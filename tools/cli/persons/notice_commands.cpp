@@ -135,7 +135,7 @@ void add_notice_commands(CLI::App& app, Context& context) {
   auto* give = group->add_subcommand("deliver", "Print notices, and record them as delivered");
   give->footer(
       "At the counter, check the person's identity first. For the post, each page of the file\n"
-      "begins with its person's number. The two days to object to an erasure begin now.\n\n"
+      "begins with its person's number. Delivery starts the two days to object to an erasure.\n\n"
       "Examples:\n  baolian notice deliver --person-file - --reference 领取单-0012\n"
       "  baolian notice deliver --kind erasure --output notices.txt --reference 挂号-1228");
   auto* options =

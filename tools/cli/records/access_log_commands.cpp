@@ -521,14 +521,15 @@ void add_access_log_commands(CLI::App& app, Context& context) {
     command->footer(fmt::format("Example:\n  baolian {} {}{}", group->get_name(), name, example));
     return LogCommand{command, add_action<LogOptions>(*command, context, ask, print)};
   };
-  const auto patients = add("patients", "Tell the node the persons' numbers of patient ids",
+  const auto patients = add("patients", "Tell the node the ID number of each patient id",
                             " patients.csv", send_patients, print_sent_patients)
                             .with_file("CSV or .xlsx with the columns patient and number",
                                        {"patient", "number", "issuer"})
                             .with_unreadable();
   patients.command->add_flag("--replace", patients.options->replaces,
                              "also take numbers that a later list has corrected");
-  add("staff", "Tell the node whose the logins are", " staff.csv", send_staff, print_sent_staff)
+  add("staff", "Tell the node which employee has each login", " staff.csv", send_staff,
+      print_sent_staff)
       .with_file("CSV or .xlsx with the columns member, name, department and login",
                  {"member", "name", "department", "login", "since", "number"});
   add("visits", "Tell the node the registrations and stays, for the rules on staff", " visits.csv",
@@ -536,10 +537,9 @@ void add_access_log_commands(CLI::App& app, Context& context) {
       .with_file("CSV or .xlsx with the columns number, name, department, from and to",
                  {"number", "name", "department", "from", "to"})
       .with_unreadable();
-  const auto issuers =
-      add("issuers", "Name the issuers in a log whose ids the list of patients has",
-          " --system pacs HIS", send_issuers, print_sent_issuers)
-          .with_system();
+  const auto issuers = add("issuers", "Name the issuers of the ids in the list of patients",
+                           " --system pacs HIS", send_issuers, print_sent_issuers)
+                           .with_system();
   issuers.command
       ->add_option("issuers", issuers.options->issuers, "all of them, as a note names them")
       ->required();

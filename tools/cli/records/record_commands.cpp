@@ -74,13 +74,13 @@ std::shared_ptr<ReadOptions> add_reading(CLI::App& command, Context& context) {
 void add_read(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("read", "Read a record; the access is recorded first");
   command->footer(
-      "A record that this institution holds is opened here. With --request another institution's\n"
-      "vault is asked, as with `record request`. At a terminal a bill is shown as tables; a pipe\n"
-      "or a file gets the stored bytes.\n\nExamples:\n"
+      "A terminal shows a bill as tables; a pipe or a file gets the stored bytes.\n\n"
+      "Examples:\n"
       "  baolian record read 77aa… --purpose TREAT --registration ZY-2026-0117\n"
       "  baolian record read 77aa… --request --purpose TREAT --output summary.pdf");
   const auto options = add_reading(*command, context);
-  auto* request = command->add_flag("--request", options->request, "ask the custodian's vault");
+  auto* request = command->add_flag("--request", options->request,
+                                    "ask another institution's vault, as `record request` does");
   command
       ->add_option("--registration", options->registration,
                    "number of the patient's stay or registration here, for which you read")

@@ -184,11 +184,10 @@ void print_rules_trial(const json& answer, const RulesTrialOptions& options) {
 void add_risk_try_command(CLI::App& risk_group, Context& context) {
   auto* command = risk_group.add_subcommand("try", "Check a rules file, and run it on bills");
   command->footer(
-      "Needs no node and no profile. It runs the rules that need only the bill, and takes the "
-      "open\n"
-      "amount as the payout. In folders it reads the files .json, .xml, .ndjson and .jsonl. If "
-      "one\n"
-      "cannot be read, the others are checked and the exit code is 1.\n\nExamples:\n"
+      "Needs no node and no profile. It runs the rules that need only the bill, and takes the\n"
+      "patient's share before insurance as the payout. In folders it reads .json, .xml, .ndjson\n"
+      "and .jsonl. If a file cannot be read, the others are checked and the exit code is 1.\n\n"
+      "Examples:\n"
       "  baolian risk try default examples/discharges/published_case.json\n"
       "  baolian risk try rules.json bills-2026");
   const auto options = std::make_shared<RulesTrialOptions>();
