@@ -1,6 +1,6 @@
 import type { LoginFile } from './login_file';
 
-export type DemoLogin = { name: string; roles: string[]; passphrase: string; login: LoginFile };
+type DemoLogin = { name: string; roles: string[]; passphrase: string; login: LoginFile };
 
 export type Config = {
   chain_id: string;

@@ -31,6 +31,11 @@ export function base64Of(bytes: Uint8Array): string {
   return btoa(text);
 }
 
+export function bytesOfBase64(base64: string) {
+  const text = atob(base64);
+  return new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+}
+
 export const readBase64 = async (file: Picked, mibMax: number) => base64Of(await readBytes(file, mibMax));
 
 /** Reads UTF-8, UTF-16 and GB18030. The text has no byte order mark, and its lines end with \n. */
@@ -53,13 +58,7 @@ export function download(name: string, content: string | Uint8Array, type = 'app
   setTimeout(() => URL.revokeObjectURL(href), 10_000);
 }
 
-export function downloadBase64(name: string, base64: string) {
-  const content = atob(base64);
-  download(
-    name,
-    new Uint8Array(content.length).map((_, at) => content.charCodeAt(at)),
-  );
-}
+export const downloadBase64 = (name: string, base64: string) => download(name, bytesOfBase64(base64));
 
 const FILE_STARTS = { pdf: '%PDF', png: '\x89PNG', jpg: '\xff\xd8', tif: 'II*', zip: 'PK\x03' };
 

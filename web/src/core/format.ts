@@ -59,6 +59,10 @@ export const timeOfDay = (ms: number) => civil(ms).slice(11, 19);
 export const dayTime = (ms: number) => civil(ms).slice(0, 16).replace('T', ' ');
 /** 2026-03-01 – 03-05 */
 export const dayRange = (from: string, to: string) => `${from} – ${to.startsWith(from.slice(0, 5)) ? to.slice(5) : to}`;
+
+/** A stay of one day has one date. */
+export const stayDays = ({ admitted, discharged }: { admitted: string; discharged: string }) =>
+  admitted === discharged ? admitted : dayRange(admitted, discharged);
 export const today = () => day(now());
 /** 12-19 in the current year, otherwise 2025-12-19 */
 export const shortDay = (ms: number) => day(ms).replace(today().slice(0, 5), '');

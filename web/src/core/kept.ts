@@ -28,7 +28,7 @@ export function useKept<T>(name: string, unset: T): [T, (value: T | ((before: T)
 }
 
 /** Changes values of the address without a new entry in the history. An empty value is removed. */
-export function setInAddress(values: Record<string, string>) {
+function setInAddress(values: Record<string, string>) {
   const { page, parts, query } = route.value;
   replaceAddress(link([page, ...parts].join('/'), { ...Object.fromEntries(query), ...values }));
 }

@@ -7,7 +7,7 @@ import { Problem } from './problem';
 import { go } from './router';
 import { Store } from './store';
 
-export type Session = { name: string; publicKey: string; member: string; roles: string[]; institution_kinds: string[] };
+type Session = { name: string; publicKey: string; member: string; roles: string[]; institution_kinds: string[] };
 
 export const session = new Store<Session | null>(null);
 /** Why the last session ended, unless the user ended it. */

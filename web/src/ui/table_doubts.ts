@@ -3,7 +3,7 @@
 export type Choices = { columns: string; rows: string; sheet: string; encoding: string; sender: string };
 export type Way = { field: 'columns' | 'rows' | 'sheet'; value: string };
 /** `remedy`: how to correct the file. */
-export type Doubt = { text: string; remedy: string; ways: Way[] };
+type Doubt = { text: string; remedy: string; ways: Way[] };
 
 export const NO_CHOICES: Choices = { columns: '', rows: '', sheet: '', encoding: '', sender: '' };
 

@@ -48,7 +48,7 @@ function nameOf({ name, at_ms, isDetail }: Line) {
   return name.startsWith('enter_') ? factWords.enter : factWords.fault;
 }
 
-export function TaskFacts({ of }: { of: Fact[] }) {
+function TaskFacts({ of }: { of: Fact[] }) {
   const lines = linesOf(of);
   if (lines.length === 0) return null;
   return (

@@ -18,7 +18,7 @@ export const common = defineWords({
   openAdvice: ['本页会自动查询结果，请勿重复办理。', 'This page keeps asking until the outcome is known. Do not enter it again.'],
 });
 
-export const roleWords = defineWords({
+const roleWords = defineWords({
   system_admin: ['系统管理员', 'system administrator'],
   security_admin: ['安全管理员', 'security administrator'],
   audit_admin: ['审计管理员', 'audit administrator'],

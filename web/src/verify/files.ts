@@ -12,7 +12,7 @@ export interface GivenFile {
 export class TooLarge extends Error {}
 
 /** JSON begins with an ASCII character, so a zero beside it shows UTF-16 without a byte-order mark. */
-export function jsonText(bytes: Uint8Array): string {
+function jsonText(bytes: Uint8Array): string {
   if (bytes[0] === 0xff || bytes[1] === 0) return new TextDecoder('utf-16le').decode(bytes);
   if (bytes[0] === 0xfe || bytes[0] === 0) return new TextDecoder('utf-16be').decode(bytes);
   for (const encoding of ['utf-8', 'gb18030']) {

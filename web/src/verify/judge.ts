@@ -35,7 +35,7 @@ export interface Verified {
   isResaved: boolean;
   hash: string;
 }
-export interface Refusal {
+interface Refusal {
   verdict: 'changed' | 'other_genesis' | 'newer_version' | 'no_evidence' | 'incomplete' | 'unchecked';
   detail: string;
 }

@@ -8,7 +8,7 @@ import { Statement } from './statement';
 import { isAnswer, type Language, readGenesis, type Texts } from './verifier.mjs';
 import { advice, words } from './words';
 
-export interface Chosen {
+interface Chosen {
   evidence: GivenFile[];
   genesis?: GivenFile;
   problem?: Texts;

@@ -16,7 +16,7 @@ export function mustAgree(agrees: boolean, what: string): asserts agrees {
 }
 
 export type NodeIdentity = { chain_id: string; institution: string; fingerprint: string };
-export type Capacity = 'originator' | 'attestor' | 'countersigner' | 'second_approver' | 'person';
+type Capacity = 'originator' | 'attestor' | 'countersigner' | 'second_approver' | 'person';
 export type Operation = { kind: number; content: string };
 export type RequestToSign = { method: string; target: string; body: Uint8Array | string; timeMs: number };
 

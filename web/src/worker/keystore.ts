@@ -5,7 +5,7 @@ import { bytes, decode, encode, list, struct, text } from '../../../tests/verifi
 import { Problem } from '../core/problem';
 import { NONCE_BYTES, suite } from './suite';
 
-export type Entry = { name: string; secret: string };
+type Entry = { name: string; secret: string };
 
 const Entries = list(
   struct('Entry', [

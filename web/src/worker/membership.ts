@@ -21,7 +21,7 @@ export type Act =
   | { act: 'outlet'; id: string; file: string; responsible: string }
   | { act: 'rotate'; id: string; file: string; stolen: boolean };
 
-export type MemberRequest = {
+type MemberRequest = {
   institution: string;
   member: { id: string; signing_key: string; encryption_key: string; roles: string[]; valid_to: bigint; software: string };
 };

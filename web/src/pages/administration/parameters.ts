@@ -4,7 +4,7 @@ import { count, DAY_MS, defineWords, type GetAnswer, normalized, plural } from '
 
 type Network = Pick<GetAnswer<'/v1/governance'>, 'parameters' | 'next_parameters' | 'proposals'>;
 type Proposal = Network['proposals'][number];
-export type Setting = { id: number; value: string };
+type Setting = { id: number; value: string };
 
 const UNIT_MS = { days: DAY_MS, hours: 3_600_000, minutes: 60_000, seconds: 1000, ms: 1 };
 export type Unit = keyof typeof UNIT_MS;

@@ -2,7 +2,7 @@
 
 import { defineWords, isKind } from '../../core';
 
-export type TokenRoute = { name: string; roles: string[] };
+type TokenRoute = { name: string; roles: string[] };
 
 const jobWords = defineWords({
   hospital: ['医院信息系统', 'Hospital system'],

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import {
   api,
   badInput,
+  bytesOfBase64,
   type Client,
   count,
   download,
@@ -74,7 +75,7 @@ async function postFile<T>(client: Client, path: string, file: File, choices: Ch
 function UnreadableLines({ done: { unreadable_lines: lines = [], unreadable_base64: base64 = '' } }: { done: Done }) {
   if (lines.length === 0) return null;
   const save = () => {
-    const bytes = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
+    const bytes = bytesOfBase64(base64);
     // Only a table begins with a byte order mark.
     download(`unreadable-lines.${bytes[0] === 0xef ? 'csv' : 'txt'}`, bytes);
   };

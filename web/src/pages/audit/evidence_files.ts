@@ -29,7 +29,7 @@ How to verify
 4. Compare the chain id on the page with a third institution by telephone.
 `;
 
-export const utf8 = (text: string) => new TextEncoder().encode(text);
+const utf8 = (text: string) => new TextEncoder().encode(text);
 
 export const loadVerifier = (): Promise<typeof import('../../verify/library')> =>
   import(new URL(VERIFIER_URL, location.href).href).catch(() => Promise.reject(new Problem('offline')));

@@ -1,7 +1,7 @@
 // Parts of the screens before and after a report.
 
 import type { ComponentChildren } from 'preact';
-import { amount, dayRange, inLanguage, type PostAnswer, wordFor } from '../../core';
+import { amount, inLanguage, type PostAnswer, stayDays, wordFor } from '../../core';
 import { Head, Notice, Panel } from '../../ui';
 import { LargeSum } from '../person/parts';
 import { settleWords } from './settle_words';
@@ -136,7 +136,7 @@ export const BillNames = ({ bill }: { bill: Bill }) => (
     <span class="nowrap">
       {numberTitle(bill)} <span class="mono">{bill.number}</span>
     </span>{' '}
-    · <span class="nowrap">{bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)}</span>
+    · <span class="nowrap">{stayDays(bill)}</span>
   </p>
 );
 

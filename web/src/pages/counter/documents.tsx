@@ -1,7 +1,7 @@
 // What the counter prints for a patient to sign or to keep.
 
 import { useState } from 'preact/hooks';
-import { config, dayRange, dayTime, defineWords, now, session, useStore } from '../../core';
+import { config, dayTime, defineWords, now, session, stayDays, useStore } from '../../core';
 import { printing, TextField } from '../../ui';
 import { LetterText, scopeText } from '../person/parts';
 import { words as personWords } from '../person/words';
@@ -114,7 +114,7 @@ export const SettlementHeading = ({ split, bill }: { split: Split; bill: Bill })
       [documentWords.name, bill.patient_name],
       [words.personNumber, masked(bill.person)],
       [numberTitle(bill), bill.number],
-      [documentWords.days, bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)],
+      [documentWords.days, stayDays(bill)],
       [documentWords.code, split.sheet_code],
       [documentWords.billVersion, settleWords.version(split.bill_version)],
     ]}

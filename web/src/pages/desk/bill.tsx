@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { amount, count, currency, dayRange, inLanguage, listed, money, wordFor } from '../../core';
+import { amount, count, currency, inLanguage, listed, money, stayDays, wordFor } from '../../core';
 import { Height, Panel } from '../../ui';
 import { billFactsText } from './bill_facts';
 import { Button } from './claim_list';
@@ -11,7 +11,7 @@ import { correctionWords, kindWords } from './correction_words';
 import { listWords } from './list_words';
 import { type Look, liabilityMark, type Payout } from './model';
 
-const FIRST_ITEMS = 12;
+export const FIRST_ITEMS = 12;
 const MORE_ITEMS = 200;
 
 type Props = { look: Look; payout?: Payout };
@@ -103,15 +103,41 @@ export const contextOf = ({ kind, handed_in, facts = [] }: Pick<Look['bill'], 'k
     ...facts.map((one) => billFactsText([one])),
   ].filter(Boolean);
 
+export const stayText = (bill: Look['bill']) => `${words.stay} ${bill.encounter} · ${stayDays(bill)}`;
+
+export const ItemsHeading = ({ hasLiability = false }) => (
+  <thead>
+    <tr>
+      <th>#</th>
+      <th>{words.item}</th>
+      <th>{words.itemClass}</th>
+      <th class="num">{listWords.amountIn(currency())}</th>
+      {hasLiability && <th>{words.liability}</th>}
+    </tr>
+  </thead>
+);
+
+/** The last row, while items are `left`. `onMore` gets the number of items to add. */
+export const MoreItems = ({ left, span, onMore }: { left: number; span: number; onMore: (more: number) => void }) =>
+  left > 0 && (
+    <tr>
+      <td />
+      <td colSpan={span}>
+        <Button class="plain small" onClick={() => onMore(MORE_ITEMS)}>
+          {words.moreItems(left)}
+        </Button>
+      </td>
+    </tr>
+  );
+
 export function Bill({ look, payout }: Props) {
   const { bill } = look;
   const [most, setMost] = useState(FIRST_ITEMS);
-  const days = bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged);
   const diagnoses = listed([...new Set(bill.diagnoses.map((code, i) => `${code} ${bill.diagnosis_names[i] ?? ''}`.trim()))]);
   const doubted = new Set(look.questions.flatMap((one) => one.items.slice(0, most)));
   const shown = itemsOf(look).filter(({ index }) => index < most || doubted.has(index));
   return (
-    <Panel title={words.bill} aside={`${words.stay} ${bill.encounter} · ${days}`}>
+    <Panel title={words.bill} aside={stayText(bill)}>
       <Dotted
         class="soft small"
         of={[
@@ -125,29 +151,12 @@ export function Bill({ look, payout }: Props) {
         ]}
       />
       <table class="desk-bill">
-        <thead>
-          <tr>
-            <th>#</th>
-            <th>{words.item}</th>
-            <th>{words.itemClass}</th>
-            <th class="num">{listWords.amountIn(currency())}</th>
-            <th>{words.liability}</th>
-          </tr>
-        </thead>
+        <ItemsHeading hasLiability />
         <tbody>
           {shown.map((item) => (
             <ItemRow key={item.index} look={look} payout={payout} item={item} />
           ))}
-          {shown.length < bill.items.length && (
-            <tr>
-              <td />
-              <td colSpan={4}>
-                <Button class="plain small" onClick={() => setMost(most + MORE_ITEMS)}>
-                  {words.moreItems(bill.items.length - shown.length)}
-                </Button>
-              </td>
-            </tr>
-          )}
+          <MoreItems left={bill.items.length - shown.length} span={4} onMore={(more) => setMost(most + more)} />
         </tbody>
         <Sums look={look} />
       </table>

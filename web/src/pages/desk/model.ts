@@ -25,7 +25,7 @@ export type Look = PostAnswer<'/v1/claims/{id}/options'>;
 export type Question = Look['questions'][number];
 export type Signable = NonNullable<Look['selected']>;
 export type Payout = Omit<Signable, 'persons_needed' | 'letter_zh' | 'letter_en'>;
-export type Ruling = NonNullable<Payout['ruling']>;
+type Ruling = NonNullable<Payout['ruling']>;
 export type Entries = Pick<Ruling, 'item_classes' | 'refused_items' | 'expenses'>;
 export type Selection = Entries & { verdict: string; answers: string[]; diagnoses?: string[]; facts?: string[] };
 

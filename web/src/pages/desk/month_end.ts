@@ -1,7 +1,7 @@
 // The comparison of a month's payment orders with the payouts on the chain.
 
 type Paid = { claim?: string; decision?: number; amount_fen?: number };
-export type Difference = { key: string; claim: string; listed?: number; onChain?: number };
+type Difference = { key: string; claim: string; listed?: number; onChain?: number };
 
 export const sumOf = (rows: Paid[]) => rows.reduce((sum, row) => sum + (row.amount_fen ?? 0), 0);
 

@@ -2,16 +2,11 @@
 
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
-import { amount, currency, dayRange, defineWords, listed, plural, wordFor } from '../../core';
+import { amount, defineWords, listed, plural, wordFor } from '../../core';
 import { claimStateWords, Id, NodeText, Notice, Panel } from '../../ui';
-import { Dotted, itemAmount } from './bill';
-import { Button } from './claim_list';
+import { Dotted, FIRST_ITEMS, ItemsHeading, itemAmount, MoreItems, stayText } from './bill';
 import { classWords, words } from './claim_words';
-import { listWords } from './list_words';
 import type { Look } from './model';
-
-const FIRST_ITEMS = 12;
-const MORE_ITEMS = 200;
 
 type Similar = Look['similar_bills'][number];
 
@@ -31,14 +26,13 @@ const signWords = defineWords({
 
 function OtherBill({ other, bill }: { other: Similar; bill: Look['bill'] }) {
   const [most, setMost] = useState(FIRST_ITEMS);
-  const days = bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged);
   const claim = other.claim && (
     <>
       {words.claim} <Id of={other.claim} />
     </>
   );
   return (
-    <Panel title={similarWords.otherBill} aside={`${words.stay} ${bill.encounter} · ${days}`}>
+    <Panel title={similarWords.otherBill} aside={stayText(bill)}>
       <Dotted
         class="soft small"
         of={[
@@ -51,14 +45,7 @@ function OtherBill({ other, bill }: { other: Similar; bill: Look['bill'] }) {
         ]}
       />
       <table class="desk-bill">
-        <thead>
-          <tr>
-            <th>#</th>
-            <th>{words.item}</th>
-            <th>{words.itemClass}</th>
-            <th class="num">{listWords.amountIn(currency())}</th>
-          </tr>
-        </thead>
+        <ItemsHeading />
         <tbody>
           {bill.items.slice(0, most).map((item, index) => (
             <tr>
@@ -68,16 +55,7 @@ function OtherBill({ other, bill }: { other: Similar; bill: Look['bill'] }) {
               <td class="num">{itemAmount({ ...item, index })}</td>
             </tr>
           ))}
-          {most < bill.items.length && (
-            <tr>
-              <td />
-              <td colSpan={3}>
-                <Button class="plain small" onClick={() => setMost(most + MORE_ITEMS)}>
-                  {words.moreItems(bill.items.length - most)}
-                </Button>
-              </td>
-            </tr>
-          )}
+          <MoreItems left={bill.items.length - most} span={3} onMore={(more) => setMost(most + more)} />
         </tbody>
         <tfoot>
           {bill.invoices.map((one) => (

@@ -1,6 +1,6 @@
 // A bill as a doctor needs it: diagnoses and items, without amounts.
 
-import { api, dayRange, type PostAnswer, useLoad } from '../../core';
+import { api, type PostAnswer, stayDays, useLoad } from '../../core';
 import { Notice, Table } from '../../ui';
 import { Dotted } from '../desk/bill';
 import { words } from './words';
@@ -18,7 +18,7 @@ async function nameOf({ code, system }: Treated['diagnoses'][number]) {
 
 export function Treatment({ of, person }: { of: Treated; person: string }) {
   const names = useLoad(() => Promise.all(of.diagnoses.map(nameOf)), [of]);
-  const days = of.admitted === of.discharged ? of.admitted : dayRange(of.admitted, of.discharged);
+  const days = stayDays(of);
   return (
     <div class="stack">
       <Dotted class="soft" of={[person, days, of.department]} />

@@ -4,7 +4,7 @@ import { amount, type GetAnswer, money, useInAddress } from '../../core';
 import { Panel, Table, Tabs } from '../../ui';
 import { words } from './words';
 
-export type ProductMonth = NonNullable<GetAnswer<'/v1/finance/report'>['report']>['products'][number];
+type ProductMonth = NonNullable<GetAnswer<'/v1/finance/report'>['report']>['products'][number];
 
 const SUMS = ['paid_in_month_fen', 'paid_fen', 'payable_fen', 'pending_fen', 'overpaid_fen'] as const;
 const WHOLE = 1_000_000;

@@ -10,7 +10,7 @@ const ICD = 'urn:oid:2.16.156.10011.2.3.3.11';
 const FORM = `${DEFINED}typed-form`;
 
 export type Fund = keyof typeof fundWords;
-export type Line = { name: string; code: string; class: string; amount: string };
+type Line = { name: string; code: string; class: string; amount: string };
 export type TypedInvoice = { code: string; number: string; total: string; funds: Partial<Record<Fund, string>>; lines: Line[] };
 export const emptyLine: Line = { name: '', code: '', class: '', amount: '' };
 export const emptyInvoice: TypedInvoice = { code: '', number: '', total: '', funds: {}, lines: [emptyLine] };

@@ -1,7 +1,7 @@
 // A scan is a stranger's file. It is shown only as a picture, or in the browser's viewer of PDFs.
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { asProblem, badInput, base64Of, downloadRecord, type Problem, readBytes } from '../../core';
+import { asProblem, badInput, base64Of, bytesOfBase64, downloadRecord, type Problem, readBytes } from '../../core';
 import { Checkbox, ErrorNote, FileButton } from '../../ui';
 import { words } from './words';
 
@@ -39,10 +39,7 @@ async function readScan(file: File): Promise<Scan> {
 
 export function ScanView({ scan: { type, data }, number }: { scan: Scan; number: number }) {
   const [isLarge, setLarge] = useState(false);
-  const url = useMemo(
-    () => URL.createObjectURL(new Blob([Uint8Array.from(atob(data), (byte) => byte.charCodeAt(0))], { type })),
-    [data],
-  );
+  const url = useMemo(() => URL.createObjectURL(new Blob([bytesOfBase64(data)], { type })), [data]);
   useEffect(() => () => URL.revokeObjectURL(url), [url]);
   if (type === PDF)
     return (

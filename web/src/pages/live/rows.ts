@@ -4,7 +4,7 @@ import type { FeedEvent } from '../../core';
 
 const ROWS = 11;
 
-export type Mark = 'done' | 'busy' | 'waits' | 'ended';
+type Mark = 'done' | 'busy' | 'waits' | 'ended';
 /** The marks of the five steps after an event; the later steps are open. Other events change no row. */
 const TRACKS: Partial<Record<FeedEvent['type'], Mark[]>> = {
   'stay.reported': ['ended'],

@@ -5,8 +5,7 @@ import { useEffect, useState } from 'preact/hooks';
 import {
   api,
   type Client,
-  count,
-  download,
+  downloadBase64,
   go,
   type PageProps,
   type PostAnswer,
@@ -30,9 +29,7 @@ import {
   Notice,
   Panel,
   Select,
-  Table,
   TableChoices,
-  Tabs,
   TextField,
   WriteButton,
   WriteState,
@@ -41,6 +38,7 @@ import { allProducts, type Choice, choicesOf, keyOf, optionOf } from './data';
 import { endOfYearFrom, firstDayOf } from './enrol_form';
 import { enrolWords } from './enrol_words';
 import { columnWords, resultWords, importWords as words } from './import_words';
+import { ListLines } from './list_lines';
 import { PreviewOfList, useAcceptance } from './list_preview';
 import { words as termWords } from './words';
 
@@ -57,49 +55,21 @@ function kindOf({ result, code }: Line, isCheck: boolean): Kind {
 }
 
 function Lines({ answer }: { answer: Answer }) {
-  const [shown, show] = useState('');
   const lines = answer.lines
     .filter((line) => line.line > answer.heading_line)
-    .map((line) => ({ ...line, kind: kindOf(line, answer.checked) }));
-  const kinds = (Object.keys(resultWords) as Kind[])
-    .map((kind) => [kind, lines.filter((line) => line.kind === kind).length] as const)
-    .filter(([, n]) => n > 0);
-  return (
-    <>
-      <Tabs
-        value={shown}
-        onChange={show}
-        options={[
-          ['', `${words.allLines} ${count(lines.length)}`],
-          ...kinds.map(([kind, n]) => [kind, `${resultWords[kind]} ${count(n)}`] as const),
-        ]}
-      />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
-      <section class="list-lines" tabIndex={0} aria-label={words.allLines}>
-        <Table
-          key={shown}
-          rows={lines.filter((line) => !shown || line.kind === shown)}
-          rowKey={(line) => line.line}
-          rowClass={({ kind }) => (kind === 'row' ? 'soft' : kind)}
-          empty={words.noLines}
-          columns={[
-            { title: words.line, class: 'num soft', cell: (line) => line.line },
-            { title: words.result, cell: ({ kind }) => <span class={`chip ${TONES[kind] ?? ''}`}>{resultWords[kind]}</span> },
-            ...(lines.some((line) => line.reason)
-              ? [
-                  {
-                    title: enrolWords.reason,
-                    class: 'why',
-                    cell: (line: Line) => (line.reason ? <NodeText of={line.reason} zh={line.reason_zh} /> : undefined),
-                  },
-                ]
-              : []),
-            ...answer.heading.map((title, at) => ({ title, class: 'nowrap', cell: (line: Line) => line.cells[at] || undefined })),
-          ]}
-        />
-      </section>
-    </>
-  );
+    .map((line) => ({ ...line, state: kindOf(line, answer.checked) }));
+  const reason = {
+    title: enrolWords.reason,
+    class: 'why',
+    cell: (line: Line) => (line.reason ? <NodeText of={line.reason} zh={line.reason_zh} /> : undefined),
+  };
+  const cells = answer.heading.map((title, at) => ({
+    title,
+    class: 'nowrap',
+    cell: (line: Line) => line.cells[at] || undefined,
+  }));
+  const columns = lines.some((line) => line.reason) ? [reason, ...cells] : cells;
+  return <ListLines lines={lines} names={resultWords} tones={TONES} columns={columns} />;
 }
 
 function summaryOf(answer: Answer, { state, wasOpen }: Write) {
@@ -112,11 +82,7 @@ function summaryOf(answer: Answer, { state, wasOpen }: Write) {
 
 function Result({ file, answer, write, children }: { file: File; answer: Answer; write: Write; children: ComponentChildren }) {
   const { refused_base64: refused, counts } = answer;
-  const save = () =>
-    download(
-      `${file.name}.refused.xlsx`,
-      Uint8Array.from(atob(refused ?? ''), (byte) => byte.charCodeAt(0)),
-    );
+  const save = () => downloadBase64(`${file.name}.refused.xlsx`, refused ?? '');
   return (
     <Panel
       title={file.name}

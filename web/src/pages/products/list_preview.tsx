@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { badInput, type Client, defineWords, listed, normalized, type PostAnswer, useWrite, wordFor } from '../../core';
 import { Checkbox, type Choices, Form, factWords, LeftOut, Notice, TextField, WriteButton, WriteState } from '../../ui';
 
-export type ListPreview = PostAnswer<'/v1/lists/check'>['preview'];
+type ListPreview = PostAnswer<'/v1/lists/check'>['preview'];
 
 const words = defineWords({
   encoding: (name: string) => [`文件编码：${name}`, `Encoding: ${name}`],

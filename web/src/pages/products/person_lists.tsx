@@ -6,7 +6,6 @@ import {
   amount,
   api,
   type Client,
-  count,
   type PostAnswer,
   type PostBody,
   readBase64,
@@ -31,9 +30,7 @@ import {
   Notice,
   Panel,
   Select,
-  Table,
   TableChoices,
-  Tabs,
   TextField,
   WriteButton,
   WriteState,
@@ -41,6 +38,7 @@ import {
 import { allProducts, isOwn, nameOf } from './data';
 import { enrolWords } from './enrol_words';
 import { columnWords, importWords } from './import_words';
+import { ListLines } from './list_lines';
 import { PreviewOfList, useAcceptance } from './list_preview';
 import { lineStateWords, listWords as words } from './person_list_words';
 import { words as termWords } from './words';
@@ -61,13 +59,9 @@ export type Task = {
   later: string;
 };
 
-const TONES = { refused: 'bad', open: '', recorded: 'ok' };
+const TONES = { refused: 'bad', recorded: 'ok' };
 
 function Rows({ rows }: { rows: Row[] }) {
-  const [chosen, choose] = useState('');
-  const of = (state: string) => rows.filter((row) => !state || row.state === state);
-  const shown = of(chosen).length ? chosen : '';
-  const tabs = Object.entries({ '': importWords.allLines, ...lineStateWords }).filter(([state]) => of(state).length);
   const optional = [
     { title: words.guardian, cell: (row: Row) => row.guardian },
     { title: factWords.died_on, cell: (row: Row) => row.died_on },
@@ -78,35 +72,12 @@ function Rows({ rows }: { rows: Row[] }) {
       cell: (row: Row) => row.reason && <NodeText of={row.reason} zh={causeOf(row.reason) ?? row.reason_zh} />,
     },
   ];
-  return (
-    <>
-      <Tabs
-        value={shown}
-        onChange={choose}
-        options={tabs.map(([state, text]) => [state, `${text} ${count(of(state).length)}`])}
-      />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
-      <section class="list-lines" tabIndex={0} aria-label={importWords.allLines}>
-        <Table
-          key={shown}
-          rows={of(shown)}
-          rowKey={(row) => row.line}
-          rowClass={({ state }) => (state === 'refused' ? state : '')}
-          empty={importWords.noLines}
-          columns={[
-            { title: importWords.line, class: 'num soft', cell: (row) => row.line },
-            {
-              title: importWords.result,
-              cell: ({ state }) => <span class={`chip ${TONES[state]}`}>{lineStateWords[state]}</span>,
-            },
-            { title: words.number, cell: (row) => row.person },
-            ...optional.filter(({ cell }) => rows.some(cell)),
-            { title: words.cells, class: 'soft', cell: (row) => row.cells.filter(Boolean).join(' · ') },
-          ]}
-        />
-      </section>
-    </>
-  );
+  const columns = [
+    { title: words.number, cell: (row: Row) => row.person },
+    ...optional.filter(({ cell }) => rows.some(cell)),
+    { title: words.cells, class: 'soft', cell: (row: Row) => row.cells.filter(Boolean).join(' · ') },
+  ];
+  return <ListLines lines={rows} names={lineStateWords} tones={TONES} columns={columns} />;
 }
 
 type PreviewProps = Pick<UploadProps, 'task' | 'meanings'> & {
