@@ -22,7 +22,7 @@ const words = defineWords({
   name: ['姓名', 'Your name'],
   roles: ['申请的角色', 'Your roles'],
   passphrase: ['设置密码', 'Choose a passphrase'],
-  again: ['确认密码', 'The same again'],
+  again: ['确认密码', 'Repeat the passphrase'],
   rule: ['密码至少 8 位，限英文字母、数字和符号。', 'Use at least 8 ASCII characters.'],
   differ: ['两次输入的密码不一致。', 'The two passphrases differ.'],
   incomplete: ['请填写姓名，并至少选择一个角色。', 'Enter your name and select at least one role.'],

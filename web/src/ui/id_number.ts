@@ -3,7 +3,7 @@
 import { api, badInput, defineWords, normalized, type PostBody } from '../core';
 
 export const idNumberWords = defineWords({
-  invalid: ['这不是有效的身份证号码：校验位不符。', 'This is no valid ID number: its last character does not fit the others.'],
+  invalid: ['这不是有效的身份证号码：校验位不符。', 'This is not a valid ID number: its last character does not fit the others.'],
 });
 
 /** The node takes such a number only of a test person, or if it was enrolled so. Most often it is mistyped. */

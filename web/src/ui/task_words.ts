@@ -26,7 +26,7 @@ export const todoWords = defineWords({
 
 export const kindWords = defineWords({
   order_unknown: ['无法确定哪份账单最新', 'Which bill is the newest?'],
-  bill_faults: ['账单有疑点', 'The bill has validation errors'],
+  bill_faults: ['账单有问题', 'The bill has validation errors'],
   check_bill: ['账单待核对', 'The bill needs a check'],
   draft_waits: ['账单超过 14 天未结算', 'A bill has waited for 14 days'],
   unreadable: ['文件无法读取', 'A file cannot be read'],
@@ -36,7 +36,7 @@ export const kindWords = defineWords({
   receipt: ['请核对收退款金额', 'Check this amount'],
   invoice_waits: ['票据待审核', 'An invoice was handed in'],
   export_rejected: ['参保地未受理账单', 'The home region has not taken the bill'],
-  faults_at_home: ['参保地认为账单有疑点', 'The home region has found validation errors'],
+  faults_at_home: ['参保地查出账单问题', 'The home region has found validation errors'],
 
   decision: ['待审核', 'Decide'],
   review_requested: ['被保险人申请复核', 'The person asked for a review'],
@@ -142,7 +142,7 @@ export const kindAdvice = defineWords({
     'This policy year has paid more than its approved benefits. Later bills of the year set that off, or the person returns it; the task then ends by itself. Close it if you will not ask for the money. Later bills still set it off.',
   ],
   year_differs: [
-    '按本保单年度现有的全部账单重新计算，应赔金额与已赔金额不符。多付的部分会由以后的账单抵扣。结案即视为差额已线下结清，并计入已赔金额。追回多付款之前，请告知顺序在后的保险公司。',
+    '按本保单年度现有的全部账单重新计算，应赔金额与已赔金额不符。多付的部分会由以后的账单抵扣。办结即视为差额已线下结清，并计入已赔金额。追回多付款之前，请告知顺序在后的保险公司。',
     'The terms give another sum for the current bills of this policy year. Later bills set off an excess. The difference of a closed task counts as settled outside the network. Tell later payers before you collect an excess.',
   ],
   decided_late: [
@@ -211,7 +211,7 @@ export const kindAdvice = defineWords({
     '收款人尚未收到赔款。请核实账户后重新付款；已线下支付的，请登记凭证号。',
     'The payee has not got the money. Check the account and send it again. If you have paid by hand, record the reference.',
   ],
-  payment_held: ['原因消除后，节点会自动付款。', 'The node sends the order when its cause has ended.'],
+  payment_held: ['原因消除后，节点会自动付款。', 'The node sends the order once the cause of the hold is gone.'],
   no_bank: [
     '付款指令均未发出。请系统管理员配置 payment_program；已线下支付的，请在“赔付”页面逐笔登记凭证号。',
     'No order is sent. An administrator sets payment_program. For orders that you pay by hand, record each reference under Payments.',

@@ -121,7 +121,7 @@ lossyStory('an administrator enrols a member, replaces its keys and suspends it'
   const page = await signIn(SECURITY, '#/members');
   const open = (file: string) => page.getByLabel('Open a request file').setInputFiles(file);
   await open(profile);
-  await see(page, 'is no request file');
+  await see(page, 'is not a request file');
   await open(request);
   await page.getByRole('dialog').getByLabel('Name').fill('骨科病区');
   await press(page, 'Sign: enrol');
@@ -155,11 +155,11 @@ lossyStory('a new employee gets an account without a command', async () => {
   await page.getByLabel('Your name').fill('李薇');
   await page.getByLabel('clinician').check();
   await page.getByLabel('Choose a passphrase').fill('a long passphrase');
-  await page.getByLabel('The same again').fill('another passphrase');
+  await page.getByLabel('Repeat the passphrase').fill('another passphrase');
   await press(page, 'Make the request');
   await see(page, 'The two passphrases differ');
   await check(page, 'new-employee');
-  await page.getByLabel('The same again').fill('a long passphrase');
+  await page.getByLabel('Repeat the passphrase').fill('a long passphrase');
   await press(page, 'Make the request');
   const login = await saveBy(page, 'Save the login file');
   const request = await saveBy(page, 'Save the request');

@@ -185,7 +185,7 @@ async function closeMonth(page: Page, claim: string) {
   await menu(page, 'Policies');
   await see(page, 'Enter an ID number');
   await search(page, '999999197903120001');
-  await see(page, 'This is no valid ID number');
+  await see(page, 'This is not a valid ID number');
   await search(page, policy.slice(0, 8));
   await page.getByRole('row', { name: new RegExp(`${policy.slice(0, 8)}.*in force`) }).waitFor();
   await see(page, claim.slice(0, 8));

@@ -62,7 +62,7 @@ lossyStory('an adjuster types an invoice, and the clearing centre accepts and co
   await desk
     .getByLabel('Add photos or a PDF')
     .setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: Buffer.from('<svg/>') });
-  await see(desk, 'a.png is no PDF, JPEG or PNG file');
+  await see(desk, 'a.png is not a PDF, JPEG or PNG file');
   await addPhoto(desk, '0000700001');
   await desk.getByLabel('ID number', { exact: true }).fill(person);
   await desk.getByLabel('Also type the bill').check();

@@ -10,5 +10,5 @@ story("a key holder's auditor sees how much each institution asked; an insurer's
   await page.getByLabel('Month').selectOption({ index: 2 });
   await see(page, 'No questions in this month.');
 
-  await see(await signIn('insurer-a-compliance', '#/pseudonyms'), 'This institution is no pseudonym key holder.');
+  await see(await signIn('insurer-a-compliance', '#/pseudonyms'), 'This institution is not a pseudonym key holder.');
 });

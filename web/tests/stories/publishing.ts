@@ -160,11 +160,11 @@ async function recordPremium(page: Page) {
   await press(page, 'Record the premium');
   await see(page, 'The premium is recorded');
   await press(page, 'Close');
-  await see(page, 'No policy fits');
+  await see(page, 'No policy matches');
   await menu(page, 'Products');
   await page.getByRole('button', { name: 'Design a product' }).waitFor();
   await page.goBack();
-  await see(page, 'No policy fits');
+  await see(page, 'No policy matches');
   assert.equal(await page.getByLabel('Employer or school').inputValue(), 'Harbour Works');
   await page.getByLabel('State').selectOption('');
 }

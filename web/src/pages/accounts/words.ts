@@ -30,7 +30,7 @@ export const words = defineWords({
     'This node lacks the amount of a payout. Ask the other side for the sum.',
   ],
   runs: ['本月尚未结束，合计还会变化。', 'The month is not over, so the sum can still change.'],
-  pleasePay: (day: string) => [`请在 ${day} 前汇款，由收款方确认到账。`, `Pay by bank until ${day}. The receiver then confirms.`],
+  pleasePay: (day: string) => [`请在 ${day} 前汇款，由收款方确认到账。`, `Transfer it by ${day}. The receiver then confirms.`],
   settledBy: (name: string, time: string) => [`${name}已于 ${time} 确认到账。`, `${name} confirmed the money on ${time}.`],
   settlesItself: ['合计为零，节点会自动结清。', 'The nodes settle a sum of zero by themselves.'],
   refused: (n: number) => [
@@ -67,7 +67,7 @@ export const words = defineWords({
   atCounter: ['窗口结清', 'At the counter'],
   share: ['占比', 'Share'],
   undecided: ['尚未核定', 'Undecided'],
-  toPerson: ['转人工比例', 'To a person'],
+  toPerson: ['转人工比例', 'Manual review'],
   median: ['核定用时中位数', 'Median time'],
   noClaims: ['本月没有理赔。', 'This month has no claim.'],
   fromBlocks: [
@@ -94,7 +94,7 @@ export const words = defineWords({
 });
 
 export const stateWords = defineWords({
-  open: ['未到月末', 'Month runs'],
+  open: ['未到月末', 'Month not over'],
   due: ['待结清', 'Due'],
   overdue: ['已逾期', 'Overdue'],
   settled: ['已结清', 'Settled'],

@@ -2,7 +2,7 @@ import { defineWords, plural } from '../../core';
 
 export const words = defineWords({
   state: ['状态', 'State'],
-  nothingFound: ['没有符合条件的记录，请换个关键词。', 'Nothing fits. Search for something else.'],
+  nothingFound: ['没有符合条件的记录，请换个关键词。', 'Nothing matches. Search for something else.'],
   nevertheless: ['我已了解后果，仍要继续', 'I know the consequence and want to go on'],
 
   node: ['节点', 'Node'],
@@ -46,7 +46,7 @@ export const words = defineWords({
   noPeers: ['网络中只有本节点。其他机构经表决后加入。', 'This is the only node. Others join by a vote.'],
   backups: ['备份记录', 'Backups'],
   backgroundWork: ['后台任务', 'Background work'],
-  noBackgroundWork: ['没有待处理的任务。', 'No work waits.'],
+  noBackgroundWork: ['没有待处理的任务。', 'No work is waiting.'],
   controller: ['任务', 'Kind of work'],
   itemsWaiting: ['待处理数', 'Waiting'],
   waitingSince: ['开始等待时间及原因', 'Since when, and why'],
@@ -55,7 +55,7 @@ export const words = defineWords({
   made: ['备份时间', 'Made'],
   size: ['大小', 'Size'],
   check: ['校验', 'Check'],
-  whole: ['完好', 'Whole'],
+  whole: ['完好', 'Intact'],
   damaged: ['已损坏', 'Damaged'],
   unchecked: ['未校验', 'Not checked'],
 
@@ -105,7 +105,7 @@ export const words = defineWords({
   ],
   noRequest: (name: string) => [
     `${name} 不是申请文件，或已损坏。请选择 .request.json 文件或更换密钥的申请。`,
-    `${name} is no request file, or it is damaged. Select NAME.request.json or a request for new keys.`,
+    `${name} is not a request file, or it is damaged. Select NAME.request.json or a request for new keys.`,
   ],
   otherInstitution: [
     '这是其他机构的申请，请交给该机构的安全管理员。',
@@ -114,7 +114,7 @@ export const words = defineWords({
   requestDone: ['该申请已办理，无需重复。', 'This request was carried out already.'],
   noValidMember: [
     '申请更换密钥的不是有效用户，请其重新申请登记。',
-    'These new keys are for no valid user. Ask for a request to enrol.',
+    'These new keys do not belong to a valid user. Ask for a request to enrol.',
   ],
   newOutlet: ['接入网点', 'Admit an outlet'],
   outletCode: ['定点医药机构编号', 'National code'],
@@ -199,7 +199,7 @@ export const proposeWords = defineWords({
   ],
   noCard: [
     '这不是机构公钥文件，请选择 .card.json 文件。',
-    'This is no public key file of an institution. Select NAME.card.json.',
+    'This is not the public key file of an institution. Select NAME.card.json.',
   ],
   invalid: [
     '此变更不符合链上规则，请检查取值及对象的当前状态。',

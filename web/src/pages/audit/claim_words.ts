@@ -134,7 +134,7 @@ export const orderWords = defineWords({
   signRequest: (name: string) => [`签字：向${name}调取账单`, `Sign: request the bill from ${name}`],
   signed: (until: string) => [
     `申请文件已保存。请交第二人于 ${until} 前批准。`,
-    `The request was saved as a file. A second person approves it until ${until}.`,
+    `The request was saved as a file. A second person approves it by ${until}.`,
   ],
   isHere: ['这份账单已经调取，可通过下方链接打开。', 'The bill is here already. Follow the link below.'],
   toClaim: ['已获批准？查看决定与账单', 'Approved already? Go to the decisions and the bill'],
@@ -147,7 +147,7 @@ export const orderWords = defineWords({
   granted: (name: string) => [`已准许，${name}尚未发出。`, `is allowed. ${name} has not sent it yet.`],
   noRequest: [
     '这不是调取申请文件，或文件已损坏。请向申请人索取 bill-request 开头的文件。',
-    'This is no request for a bill, or it is damaged. Ask the first person for the file named bill-request.',
+    'This is not a request for a bill, or it is damaged. Ask the first person for the file named bill-request.',
   ],
   samePerson: ['这是您本人签字的申请，须由另一人批准。', 'You signed this request first. Another person approves it.'],
   expired: ['申请人的签字已过期，请重新申请。', 'The first signature has expired. Request the bill again.'],

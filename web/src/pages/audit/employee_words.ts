@@ -14,7 +14,7 @@ export const employeeWords = defineWords({
     '未找到该人员。请输入编号的前 8 位；本机构人员也可输入姓名。',
     'No employee was found. Enter the first 8 digits of the id, or the name of your own staff.',
   ],
-  several: ['符合条件的人员不止一名，请输入编号。', 'Several employees fit. Enter the id.'],
+  several: ['符合条件的人员不止一名，请输入编号。', 'Several employees match. Enter the id.'],
   askEmployer: ['无权查询，请向该人员所在机构查询。', 'You may not ask this here. Ask the employer.'],
   consents: (n: number, revoked: number) => [
     `经其见证的授权共 ${n} 项，其中 ${revoked} 项已撤回。`,
@@ -66,7 +66,6 @@ export const employeeGapWords = defineWords({
     '院内系统中尚未上报的调阅，以及人员名单未归到此人名下的账号所作的调阅。',
     "Accesses in the employer's own systems that it has not reported, or under a login that its list of staff did not give to this employee.",
   ],
-  no_answer: ['所在机构对上报记录的更正（其节点未应答）。', "The employer's corrections: its node does not answer."],
   no_member: [
     '经本平台的调阅。没有此编号的用户，因此按院内系统的调阅人代码查询。',
     'Accesses to vaults. No user has this id, so it was read as a reader code.',

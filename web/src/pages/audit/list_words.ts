@@ -172,8 +172,8 @@ export const actionWords = defineWords({
   'counter print': ['打印结算单据', 'printed for a stay'],
   'counter reverse': ['冲红账单', 'reversed a bill'],
   'counter show': ['查看结算情况', 'opened a settlement'],
-  'death import': ['导入死亡登记', 'imported deaths'],
-  'death list': ['查询死亡登记', 'read the register of deaths'],
+  'death import': ['导入身故登记', 'imported deaths'],
+  'death list': ['查询身故登记', 'read the register of deaths'],
   'node resume': ['恢复节点业务', 'resumed the node'],
   'policy payee': ['变更收款人', 'changed a payee'],
   'record erase': ['受理删除申请', 'took a request for erasure'],
@@ -231,11 +231,11 @@ export const checkpointWords = defineWords({
 export const findingWords = defineWords({
   same: ['一致：保存的区块仍在链上。', 'Same: the saved block is still part of the chain.'],
   other_block: [
-    '历史已被改写：同一高度现在是另一个经过认证的区块。',
+    '历史已被改写：同一高度现在是另一个已确认的区块。',
     'Rewritten: at that height the chain has another certified block today.',
   ],
   cut_off: [
-    '历史已被改写：链比检查点短，已认证的区块不见了。',
+    '历史已被改写：链比检查点短，已确认的区块已缺失。',
     'Rewritten: the chain is shorter than the checkpoint. Certified blocks are gone.',
   ],
   shorter: [
@@ -244,7 +244,7 @@ export const findingWords = defineWords({
   ],
   no_checkpoint: [
     '这不是检查点或证据文件，或文件已损坏。请选择当时保存的 JSON 文件。',
-    'This is no checkpoint or evidence file, or it is damaged. Choose the JSON file that you saved.',
+    'This is not a checkpoint or evidence file, or it is damaged. Choose the JSON file that you saved.',
   ],
   other_chain: ['该文件属于另一条链，请核对链号。', 'This file is of another chain. Compare the chain ids.'],
   later_validators: [

@@ -10,8 +10,8 @@ export const pseudonymWords = defineWords({
   month: ['月份', 'Month'],
   noEvaluators: ['本网络尚未设立去标识化计算方。', 'This network has no pseudonym key holders.'],
   elsewhere: [
-    '本机构不是去标识化计算方。查询数量由各计算方的审计员查看。',
-    'This institution is no pseudonym key holder. An auditor of a key holder sees the counts.',
+    '本机构不是去标识化计算方。查询数量由各计算方的审计人员查看。',
+    'This institution is not a pseudonym key holder. An auditor of a key holder sees the counts.',
   ],
   none: ['本月没有查询。', 'No questions in this month.'],
   byInstitution: ['按机构', 'By institution'],
@@ -31,7 +31,7 @@ export const pseudonymWords = defineWords({
   ],
   uncountedBefore: (to: string) => [
     `${to} 之前的计数可能缺失：本节点曾丢失数据，或当时尚未担任计算方。请向其他计算方查询。`,
-    `Counts before ${to} may be missing: this node lost its data, or was no key holder yet. Ask another key holder.`,
+    `Counts before ${to} may be missing: this node lost its data, or was not a key holder yet. Ask another key holder.`,
   ],
   evaluators: ['去标识化计算方', 'Pseudonym key holders'],
   anyTwo: ['任意两家即可完成计算，单独一家无法识别任何人。', 'Any two suffice. One alone can name nobody.'],

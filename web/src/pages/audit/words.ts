@@ -100,7 +100,7 @@ export const words = defineWords({
     "Two kinds of refusal appear only in staff logs: of a letter, and of a read under another patient's visit.",
   ],
   asTable: ['导出表格', 'For a spreadsheet'],
-  aboutCsv: ['仅含本页列出的调阅，不能作为证据。', 'It has only the accesses that this page lists. It is no evidence.'],
+  aboutCsv: ['仅含本页列出的调阅，不能作为证据。', 'It has only the accesses that this page lists. It is not evidence.'],
   saveCsv: ['保存为 CSV', 'Save as CSV'],
   notInList: (what: string) => [`未列入：${what}`, `Not included: ${what}`],
   takeEvidence: ['导出证据', 'Take evidence'],

@@ -10,7 +10,7 @@ export const words = defineWords({
   checkCard: ['请先核对被保险人身份证件。', "Check the person's identity card first."],
   begin: ['开始办理', 'Begin'],
   wrongCheckDigit: [
-    '号码的校验位不符，可能输错了。请对照证件核实。',
+    '号码的校验位不符，可能输入有误。请对照证件核实。',
     'The last digit does not fit the others. Compare the number with the card.',
   ],
   wrongNumber: ['证件号码有误，请对照证件更正。', 'This number is not valid. Compare it with the card.'],
@@ -22,7 +22,7 @@ export const words = defineWords({
   formHint: ['被保险人在窗口签字的单据、扫描件或录音。', 'The form, scan or recording that the person signed here.'],
   formMissing: [
     '请填写被保险人签字单据的编号（须含数字）。',
-    'Enter the number of the form that the person signed. It has a digit.',
+    'Enter the number of the form that the person signed. It must contain a digit.',
   ],
   done: ['已办理。', 'Done.'],
   choose: ['请选择', 'Select'],
@@ -340,12 +340,12 @@ export const refusalWords = defineWords({
     "The patient's ID number is missing or wrong. Correct it and export again.",
   ],
   fhir_no_encounter: [
-    '文件里没有已出院的住院记录。请办完出院后重新导出。',
-    'The file has no finished inpatient stay. Export it after the discharge.',
+    '文件里没有已结束的住院、门诊或购药记录。请办完出院或结算后重新导出。',
+    'The file has no finished stay, visit or sale. Export it after the discharge or settlement.',
   ],
   payable_already_decided: [
     '保险公司已按原账单核定，并已得知有更正。其工作人员会与本院联系。',
-    'The correction came after a decision.',
+    'The insurer has decided on the first bill, and knows of this correction. Its staff will contact you.',
   ],
   encounter_already_reported: [
     '这次住院或同一张账单已经上报过。请核对住院号。',

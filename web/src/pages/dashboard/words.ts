@@ -18,7 +18,7 @@ export const words = defineWords({
   highest: (figure: string) => [`${figure}：从高到低`, `${figure}: highest first`],
   lowest: (figure: string) => [`${figure}：从低到高`, `${figure}: lowest first`],
   search: ['机构名称', 'Name of an institution'],
-  noMatch: ['没有符合条件的机构。', 'No institution fits.'],
+  noMatch: ['没有符合条件的机构。', 'No institution matches.'],
   showAll: (n: number) => [`显示全部 ${n} 家`, `Show all ${n}`],
   counts: (active: number, late: number) => [
     `${active} 家有理赔，${late} 家有逾期理赔`,
@@ -39,7 +39,7 @@ export const words = defineWords({
   by: ['统计维度', 'By'],
   name: ['名称', 'Name'],
   total: ['合计', 'Total'],
-  automaticClaims: ['自动审核件数', 'Claims decided without a person'],
+  automaticClaims: ['自动审核件数', 'Claims decided automatically'],
   counterClaims: ['一站式结算件数', 'Claims settled at the counter'],
   settledClaims: ['已结算件数', 'Claims settled'],
   seconds: ['秒', 'seconds'],
@@ -63,10 +63,10 @@ export const words = defineWords({
   insuredUntil: (time: string) => [`在保人次仅统计到 ${time}。`, `Persons insured are counted only until ${time}.`],
   unread: (month: string) => [
     `节点尚未读取 ${month} 及以前的全部区块，暂无法统计这些月份的自动审核率和被拒调阅次数。`,
-    `The node has not read all blocks up to ${month}. It cannot count decisions without a person and refused accesses for those months.`,
+    `The node has not read all blocks up to ${month}. It cannot count automatic decisions and refused accesses for those months.`,
   ],
   about: [
-    '理赔按申请月份统计，不含已撤回和已作废的理赔。被拒调阅计入发起调阅的机构。在保人次和赔付金额不按医药机构统计。链上金额已密封，因此结算用时含无赔款的理赔。',
-    'A claim counts in the month of its filing, unless it is withdrawn or void. A refused access counts for the institution that asked. Persons and payouts are not kept by hospital. Amounts are sealed, so the time to settle includes claims that pay nothing.',
+    '理赔按报案月份统计，不含已撤回和已作废的理赔。被拒调阅计入发起调阅的机构。在保人次和赔付金额不按医药机构统计。链上金额已加密，因此结算用时含无赔款的理赔。',
+    'A claim counts in the month of its filing, unless it is withdrawn or void. A refused access counts for the institution that asked. Persons and payouts are not kept by hospital. Amounts are encrypted, so the time to settle includes claims that pay nothing.',
   ],
 });

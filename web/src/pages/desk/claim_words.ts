@@ -66,10 +66,10 @@ export const words = defineWords({
   isBenefitDue: (name: string) => [`是否给付 ${name}？`, `Is this benefit due: ${name}?`],
   benefitDue: ['给付', 'It is due'],
   benefitNotDue: ['不给付', 'It is not due'],
-  whatAboutBill: ['这份账单怎么处理？', 'What about this bill?'],
-  whatAboutItem: (item: number) => [`第 ${item} 项怎么处理？`, `What about item ${item}?`],
+  whatAboutBill: ['这份账单如何处理？', 'What about this bill?'],
+  whatAboutItem: (item: number) => [`第 ${item} 项如何处理？`, `What about item ${item}?`],
   whatAboutItems: (n: number, mark: string) => [
-    `可能属于 ${mark} 的 ${n} 项怎么处理？`,
+    `可能属于 ${mark} 的 ${n} 项如何处理？`,
     `What about the ${n} items that may belong to ${mark}?`,
   ],
   whichClass: (item: number) => [`第 ${item} 项属于哪一类？`, `Of which class is item ${item}?`],

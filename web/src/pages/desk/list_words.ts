@@ -27,7 +27,7 @@ export const listWords = defineWords({
   searchRecorded: ['按证件号码、住院号或金额的搜索均有记录', 'Searches by person, stay or amount are recorded'],
   nothingFound: [
     '没有找到理赔。请输入完整的证件号码、住院号或赔付金额，或保单号、理赔号的前 8 位。',
-    "No claim was found. Type a person's whole number, a stay number, a payout, or the first 8 digits of a policy or claim.",
+    'No claim was found. Type a full ID number, a stay number, a payout, or the first 8 digits of a policy or claim.',
   ],
   claim: ['理赔号', 'Claim'],
   product: ['产品', 'Product'],
@@ -43,7 +43,7 @@ export const listWords = defineWords({
   resetFilters: ['重置筛选', 'Reset the filters'],
   noClaims: [
     '没有符合条件的理赔。医院上报出院后会自动报案。',
-    'No claim fits these filters. Claims are filed when hospitals report discharges.',
+    'No claim matches these filters. Claims are filed when hospitals report discharges.',
   ],
 
   due: ['待送达', 'Due'],

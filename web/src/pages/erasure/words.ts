@@ -39,7 +39,7 @@ export const words = defineWords({
     '此人在本机构提出、尚未执行的删除申请将全部撤销。如仍需删除，须重新申请。',
     'This cancels each request of this person that waits at this institution. An erasure then needs a new request.',
   ],
-  cancelled: (n: number) => [`已撤销 ${n} 项。`, `${plural(n, 'task')} cancelled.`],
+  cancelled: (n: number) => [`已撤销 ${n} 项。`, `${plural(n, 'erasure')} cancelled.`],
   noRequest: [
     '未撤销：本机构没有该证件号码的删除申请。请核对号码，或到通知所列机构办理。',
     'Nothing was cancelled: this institution has no request for this number. Check it, or go to the institution that the notice names.',
@@ -56,7 +56,7 @@ export const words = defineWords({
   checked: ['已核实', 'I have checked this'],
   confirm: ['确认销毁', 'Confirm destruction'],
   late: ['删除督办', 'Late erasures'],
-  noneLate: ['没有中止的申请，也没有逾期的答复。', 'No task has stopped, and no answer is overdue.'],
+  noneLate: ['没有中止的申请，也没有逾期的答复。', 'No erasure has stopped, and no answer is overdue.'],
 });
 
 export const stepWords = defineWords({
@@ -85,7 +85,10 @@ export const reasonWords = defineWords({
     "The custodian's node has not said whose record it is. Call that institution",
   ],
   counter: ['本次就诊费用尚未结清，窗口结清后方可删除', 'Money is open for this stay. The counter must settle it first'],
-  officer: ['原经办人已无权限，请凭申请表重新受理', 'Its employee is no data officer any more. Repeat the request from the form'],
+  officer: [
+    '原经办人已无权限，请凭申请表重新受理',
+    'The employee who took it is no longer a clerk. Repeat the request from the form',
+  ],
 });
 
 export const doubtWords = defineWords({

@@ -5,7 +5,7 @@ export const words = defineWords({
   kind: ['通知事项', 'About'],
   person: ['证件号码', 'ID number'],
   since: ['生成时间', 'Waits since'],
-  none: ['没有待送达的通知。', 'No notice waits.'],
+  none: ['没有待送达的通知。', 'No notice is waiting.'],
   ofPerson: ['当面送达', 'Hand over'],
   forPost: (n: number) => [`邮寄前 ${n} 份`, `Post the first ${n}`],
   advice: [
@@ -36,7 +36,7 @@ export const kindWords = defineWords({
   needs_paper: ['需补交材料', 'Document needed'],
   in_review: ['转人工审核', 'With an adjuster'],
   decided: ['已作出赔付决定', 'Decided'],
-  decided_in_letter: ['已作出决定，无赔款', 'Decided without payout'],
+  decided_in_letter: ['已作出决定，本次无付款', 'Decided, with no payment'],
   paid: ['已安排支付', 'Paid'],
   settled: ['已与医院结算', 'Settled with the hospital'],
   withdrawn: ['理赔已撤回', 'Claim withdrawn'],

@@ -74,7 +74,7 @@ export const enrolWords = defineWords({
   sendSigned: ['提交已签字的文件', 'Send a signed file'],
   noCoverFile: (name: string) => [
     `${name} 不是本链待医保局签字的文件，或已损坏。请重新选择。`,
-    `${name} is no file for the bureau's signature on this chain, or it is damaged. Select another one.`,
+    `${name} is not a file for the bureau's signature on this chain, or it is damaged. Select another one.`,
   ],
   notSigned: [
     '该文件还没有医保局的签字。请选择医保局返回的文件。',

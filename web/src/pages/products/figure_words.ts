@@ -26,15 +26,15 @@ export const figureWords = defineWords({
   noPayouts: ['尚无赔付。', 'Nothing was paid yet.'],
   notReported: (day: string) => [
     `自 ${day} 起，保险公司未公布各区县和年龄段的人数。总人数不受影响。`,
-    `Counties and ages are not reported since ${day}. The total does not depend on them.`,
+    `Counties and ages have not been reported since ${day}. The total does not depend on them.`,
   ],
   payoutsWait: (month: string) => [
     `${month} 以来的赔付不足 10 件，将与以后的月份合并公布。`,
-    `There were fewer than 10 payouts since ${month}. They are opened together with a later month.`,
+    `There were fewer than 10 payouts since ${month}. They are published together with a later month.`,
   ],
   payoutsLate: (month: string) => [
     `自 ${month} 起，保险公司未公布赔付合计。`,
-    `The sums of payouts are not opened since ${month}.`,
+    `The sums of payouts have not been published since ${month}.`,
   ],
   about: [
     '总人数和赔付合计经全部验证节点核对；区县和年龄的划分以保险公司申报为准。不足 10 人的并入“其他”。',

@@ -4,7 +4,7 @@ export const importWords = defineWords({
   holder: ['投保单位或学校（选填）', 'Employer or school (optional)'],
   more: ['更多选项', 'More options'],
   notChecked: [
-    '检查不包括已有保单、已登记的死亡和医保局的授权名单，这些在参保时核对。',
+    '检查不包括已有保单、身故登记和医保局的授权名单，这些在参保时核对。',
     'The check does not look at existing policies, recorded deaths or the list of the bureau; enrolling does.',
   ],
   again: ['保单曾提前终止的人也重新参保', 'Also insure persons whose policy ended early'],

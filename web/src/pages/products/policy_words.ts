@@ -9,7 +9,7 @@ export const policyWords = defineWords({
   filter: ['筛选', 'Filter'],
   noPolicies: [
     '没有符合条件的保单。单位名称须与导入名单时填写的一致。',
-    'No policy fits. A holder needs its whole name, as at the import.',
+    'No policy matches. Enter the full name of the employer or school, as at the import.',
   ],
   changeClass: ['变更类别', 'Change class'],
   classFrom: ['新类别生效日期', 'First day of the new class'],

@@ -20,9 +20,9 @@ export const sharingWords = defineWords({
   ],
   noSharedFile: (name: string) => [
     `${name} 不是本链的共保文件，或已损坏。请重新选择。`,
-    `${name} is no file of a shared product on this chain, or it is damaged. Select another one.`,
+    `${name} is not the file of a shared product on this chain, or it is damaged. Select another one.`,
   ],
-  otherProduct: (name: string) => [`${name} 不是这份共保文件的副本。`, `${name} is no copy of this file.`],
+  otherProduct: (name: string) => [`${name} 不是这份共保文件的副本。`, `${name} is not a copy of this file.`],
   addCopy: ['添加已签字的副本', 'Add a signed copy'],
   whoSigns: ['共保产品由经办人或合规人员签字。', 'A clerk or a compliance officer signs a shared product.'],
   sign: (share: string) => [`签字：承担赔付的 ${share}`, `Sign: bear ${share} of the payouts`],

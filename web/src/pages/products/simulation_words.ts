@@ -4,7 +4,7 @@ export const simulationWords = defineWords({
   simulation: ['按历史账单测算', 'Simulate with past bills'],
   weight: ['每张账单代表（张）', 'Each bill stands for'],
   growth: ['费用增长', 'Growth of expenses'],
-  goal: ['目标赔付率', 'Goal of payout ratio'],
+  goal: ['目标赔付率', 'Target payout ratio'],
   badWeight: ['请输入正数，例如 4.6', 'Type a number such as 4.6'],
   badPercent: ['请输入百分数，例如 8%', 'Type a percentage such as 8%'],
   selectBills: ['选择历史账单', 'Select past bills'],

@@ -11,7 +11,7 @@ export const words = defineWords({
   publishedAt: ['发布时间', 'Published'],
   hash: ['链上的条款哈希', 'Hash on the chain'],
   searchProducts: ['产品名称、保险公司或编号', 'Name, insurer or id'],
-  nothingFound: ['没有符合条件的产品，请换个关键词。', 'No product fits. Search for something else.'],
+  nothingFound: ['没有符合条件的产品，请换个关键词。', 'No product matches. Search for something else.'],
   noProducts: [
     '尚未发布任何产品。请设计新产品，或打开条款文件。',
     'No product is published yet. Design one, or open a product file.',

@@ -62,7 +62,7 @@ export const regionWords = defineWords({
   noDirectory: ['医保局尚未发布地区名录。', 'The bureau has published no directory of regions.'],
   code: ['行政区划代码', 'Code'],
   region: ['地区', 'Region'],
-  chain: ['链标识', 'Chain'],
+  chain: ['链号', 'Chain'],
   office: ['异地结算中心', 'Clearing centre'],
   noOffice: ['未设立', 'none'],
   waiting: (n: number) => [
@@ -74,10 +74,10 @@ export const regionWords = defineWords({
   selectDirectory: ['发布新名录', 'Publish a new directory'],
   notDirectory: [
     '该文件不是地区名录。可先导出现有名录，再行修改。',
-    'This file is no directory of regions. Save the present one, and edit that.',
+    'This file is not a directory of regions. Save the present one, and edit that.',
   ],
   replaces: [
-    '新名录将整体替换现有名录。请先与各地区电话核对链标识和结算中心的公钥。',
+    '新名录将整体替换现有名录。请先与各地区电话核对链号和结算中心的公钥。',
     'It replaces the whole directory. First compare chain ids and keys with each region by telephone.',
   ],
   drops: (names: string) => [
@@ -89,7 +89,7 @@ export const regionWords = defineWords({
 
 export const transferWords = defineWords({
   unknown: ['合计未确定', 'Sum not certain'],
-  open: ['未到月末', 'Month runs'],
+  open: ['未到月末', 'Month not over'],
   due: ['待转账', 'Due'],
   overdue: ['已逾期', 'Overdue'],
   paid: ['已转账', 'Transferred'],
