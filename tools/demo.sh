@@ -7,7 +7,7 @@
 #   tools/demo.sh --verbose         prints every step
 #   tools/demo.sh --console-port N  the six consoles get the ports from N on; default: 7176 to 7181 if they are free
 #   tools/demo.sh --base-port N     the nodes get the twelve ports from N on; default: free ones
-#   tools/demo.sh --consensus raft  the same under Raft instead of PBFT: it bears crashes, not lies
+#   tools/demo.sh --consensus raft  the same under Raft instead of PBFT: it tolerates crashes, not dishonest nodes
 #   tools/demo.sh --suite sm        the same with the national algorithms SM2, SM3 and SM4
 #   tools/demo.sh --summary FILE    writes what happened as JSON
 #   tools/demo.sh --regions         another story on two networks: insured in Ningbo, treated in Chengdu (7 consoles, 14 ports of nodes)

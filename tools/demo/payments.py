@@ -206,4 +206,4 @@ class Payments:
         """Each step told the person something, and nothing medical."""
         for node, words in (("hospital-a", "filed"), ("insurer-a", "paid")):
             self.network.wait_for_notices(node, words)
-        self.story.detail("通知 notices lie ready for the persons, without medical content")
+        self.story.detail("通知 notices are ready for the persons, without medical content")

@@ -328,7 +328,7 @@ class Story:
         self.conclude("Without a consent the insurer learned nothing. With the new consent, the claim was filed and paid.")
 
     def stranger(self):
-        self.chapter("A stranger: an insurer and a hospital try everything to read his bill, and he never agreed", is_minor=True)
+        self.chapter("An insurer and a hospital try to get the bill of a stranger who never agreed", is_minor=True)
         person = person_of("stranger")
         enrolled = self.enrol_stranger(person)
         expect(enrolled["attested"] is False, "the bureau vouched for a person who did not agree")
@@ -364,7 +364,7 @@ class Story:
         expect("content_base64" in granted, "the document did not arrive")
         self.network.ask("bureau-officer", "consent", "revoke", consent, "--form", "counter-0003")
         self.read("doctor after revocation", "hospital-a-doctor", put["record"], "TREAT", "denied", True)
-        self.conclude("The patient decides which hospital may read the record, and each attempt is written down, the refused ones too.")
+        self.conclude("The patient decides which hospital may read the record, and each attempt is recorded, the refused ones too.")
 
     def readers(self, record: str) -> None:
         accesses = self.network.ask("bureau-auditor", "audit", "record", record)["accesses"]

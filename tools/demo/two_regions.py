@@ -92,7 +92,7 @@ class TwoRegions:
         self.desk.cover([])
         for policy in self.desk.cover(["ready", "ready"], *AT_HOME):
             self.story.tell(f"{policy['product_name_en']}, {policy['insurer_name']}")
-        self.story.conclude("Chengdu's chain has no policy of his. Ningbo's office names two.")
+        self.story.conclude("Chengdu's chain has no policy of his. Ningbo's clearing centre names two.")
 
     def leave(self, split: Json, paid_fen: int) -> None:
         expect(split["patient_pays_fen"] == paid_fen, f"the split is {split}")
@@ -125,14 +125,14 @@ class TwoRegions:
 
     def accounts(self) -> None:
         self.story.chapter("月度对账 The month's accounts")
-        self.story.tell(f"{yuan(self.owed_by_insurers()):>10}  the insurers owe the office")
+        self.story.tell(f"{yuan(self.owed_by_insurers()):>10}  the insurers owe the clearing centre")
         months = {f"{day:%Y-%m}" for day in (self.first_day, bundles.today())}  # the story may run over the end of a month
-        for network, profile, text in ((self.ningbo, "office-registrar", "the office owes the hospital"), (self.chengdu, CLERK, "the hospital expects")):
+        for network, profile, text in ((self.ningbo, "office-registrar", "the centre owes the hospital"), (self.chengdu, CLERK, "the hospital expects")):
             accounts = [one for month in months for one in network.ask(profile, "region", "account", "--month", month)["accounts"]]
             owed = sum(one["sum_fen"] or 0 for one in accounts)
             expect(owed == sum(CORRECTED_FEN), f"the accounts of {profile} are {accounts}")
             self.story.tell(f"{yuan(owed):>10}  {text}")
-        self.story.conclude("Next month the office passes on what the insurers pay: one bank transfer for each hospital.")
+        self.story.conclude("Next month the clearing centre passes on what the insurers pay: one bank transfer for each hospital.")
 
     def play(self) -> None:
         self.insure()
@@ -169,7 +169,7 @@ def main() -> int:
     arguments = parser.parse_args()
     regions = TwoRegions(arguments.network, arguments.bin, arguments.verbose, arguments.suite)
     try:
-        print("Starting Chengdu (hospital, insurer, bureau) and Ningbo (office, 2 insurers, bureau), each with its own chain ...", flush=True)
+        print("Starting Chengdu (hospital, insurer, bureau) and Ningbo (clearing centre, 2 insurers, bureau), each with its own chain ...", flush=True)
         regions.start(arguments.console_port, arguments.base_port, has_usual_ports=not arguments.once)
         regions.play()
     except (Failed, OSError, KeyError, ValueError, subprocess.SubprocessError) as error:
