@@ -473,6 +473,25 @@ TEST_CASE("evidence-texts.md: codes and kinds of texts version 2 are frozen", "[
   CHECK(kinds == named(fact_kinds(2), [](std::uint16_t kind) { return kind_name(kind); }));
 }
 
+TEST_CASE("evidence-texts.md: a protocol version names the codes of its table", "[docs][facts]") {
+  const auto name_under = [](std::uint16_t version, std::uint16_t code) {
+    ledger::OperationLeaf leaf;
+    leaf.operation = encode(ledger::Operation{10, {}, {}, {}});
+    leaf.receipt = encode(ledger::Receipt{{}, ledger::ReceiptStatus::rejected, code, {}});
+    const auto facts = read_facts(leaf, {.texts = 3, .protocol_version = version}).value();
+    return facts.back().name == "code_name" ? facts.back().value : "";
+  };
+  for (const std::uint16_t version : {std::uint16_t{3}, std::uint16_t{4}}) {
+    std::vector<std::pair<std::uint16_t, std::string>> added;
+    for (std::uint16_t code = 1; code < 1000; ++code) {
+      const std::string name = name_under(version, code);
+      if (name != name_under(static_cast<std::uint16_t>(version - 1), code))
+        added.emplace_back(code, name);
+    }
+    CHECK(added == frozen_rows(load(kTextsPage), "codes protocol " + std::to_string(version)));
+  }
+}
+
 TEST_CASE("types.md: the worked examples of sums and decisions decode", "[docs]") {
   const std::string document = load(kTypesPage);
   const auto element = [&](const std::string& name) {
