@@ -12,7 +12,6 @@ Usage: bench/compare.sh [SECONDS] [OPTIONS]
   SECONDS               of each of the six loads (default: 60)
   --programs DIR        folder of baoliand and baolian-bench (default: builds them in build/release)
   --putter FILE         baolian_etcd_put (default: builds it there)
-  --protocol-version N  only 4
 TEXT
   exit "$1"
 }
@@ -23,16 +22,15 @@ need() {
   }
 }
 
-seconds=60 version=4 programs='' putter=''
+seconds=60 programs='' putter=''
 while [ $# -gt 0 ]; do
   case $1 in
     -h | --help) usage 0 ;;
     --programs) programs=$(realpath -m "${2:?--programs needs a folder}"); shift ;;
     --putter) putter=$(realpath -m "${2:?--putter needs a file}"); shift ;;
-    --protocol-version) version=${2:-}; shift || true ;;
     *) seconds=$1 ;;
   esac
-  [[ $seconds =~ ^[1-9][0-9]*$ && $version == 4 ]] || usage 2 >&2
+  [[ $seconds =~ ^[1-9][0-9]*$ ]] || usage 2 >&2
   shift
 done
 

@@ -46,7 +46,7 @@ Hash items_hash(const contracts::ClaimPayload& bill) {
     const contracts::Item& item = bill.items[i];
     std::uint64_t& sum = sums[normalized(item.code.empty() ? item.name : item.code)];
     const std::uint64_t amount = item.amount.value_or(0);
-    sum = std::ranges::binary_search(bill.additions.credits, i) ? sum - amount : sum + amount;
+    sum = bill.additions.is_credit(i) ? sum - amount : sum + amount;
   }
   std::string text = std::to_string(sum_of(bill).totals.back());
   for (const auto& [item, sum] : sums) {

@@ -1,5 +1,5 @@
-/// What differs between protocol versions, by name. For each operation, docs/spec/contracts.md
-/// says what a chain of version 1 does without the rule.
+/// What differs between protocol versions, by name. VERSIONS.md says what a chain does without each
+/// rule.
 #pragma once
 
 #include <cstdint>
@@ -14,17 +14,11 @@ struct Rules {
   /// suspended or leave. Without this rule the genesis names them for good.
   bool has_governance = version >= 2;
 
-  /// All programs of such a chain tell a validator its newest vote that they hold.
-  bool peers_report_votes = version >= 2;
   /// All programs of such a chain derive the tags of stays and invoices from normalized numbers.
   bool normalizes_numbers = version >= 2;
 
   /// consent.confirm attests each consent; a signature on a whole enrolment attests none.
   bool confirms_each_consent = version >= 2;
-  /// Hospitals attest what persons sign at their counters.
-  bool hospitals_attest = version >= 2;
-  /// Hospitals and bureaus hand out the letters of insurers.
-  bool counters_give_letters = version >= 2;
   /// A cover has a least and a greatest length. One that starts in the past needs an officer.
   bool checks_cover = version >= 2;
 
@@ -36,8 +30,6 @@ struct Rules {
   /// An insurer registers the papers that claimants bring to it.
   bool insurers_register_records = version >= 2;
 
-  /// Bills and products may have the fields of their format 2, and rulings have entries.
-  bool has_second_formats = version >= 2;
   /// A hospital can replace a report, and file a withdrawn or void claim again.
   bool has_corrections = version >= 2;
   /// Many policies of a person and many claims of a consent are handled in parts, not refused.
@@ -89,8 +81,6 @@ struct Rules {
   bool manages_policies = version >= 3;
   /// A filing gives claims only to the policies that its consent serves (serves_policy).
   bool binds_consents_to_policies = version >= 3;
-  /// An unchanged bill never pays less, and what cannot be taken back counts in the year's sums.
-  bool keeps_payouts = version == 3;
 
   /// A grant follows from the replay of its policy year, so a decision has no accumulators. What is
   /// paid can be above or below the grant.

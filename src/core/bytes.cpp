@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "core/text.h"
+
 namespace baolian {
 namespace {
 
@@ -21,7 +23,9 @@ int hex_digit(char c) { return kHexValues[static_cast<std::uint8_t>(c)]; }
 /// The length of the well-formed UTF-8 sequence at the start of `text`, or 0 (Unicode table 3-7).
 std::size_t utf8_sequence_length(std::string_view text) {
   const auto at = [&](std::size_t i) { return static_cast<std::uint8_t>(text[i]); };
-  const auto continues = [&](std::size_t i) { return i < text.size() && (at(i) & 0xC0) == 0x80; };
+  const auto continues = [&](std::size_t i) {
+    return i < text.size() && is_utf8_continuation(text[i]);
+  };
   const std::uint8_t lead = at(0);
   if (lead < 0x80) return 1;
   if (lead < 0xC2) return 0;

@@ -37,6 +37,11 @@ struct FixedBytes {
     std::memcpy(out.bytes.data(), view.data(), Size);
     return out;
   }
+  /// The first bytes of a longer value, such as a hash.
+  static FixedBytes from_prefix(const auto& longer) {
+    static_assert(sizeof longer.bytes >= Size);
+    return from(longer.view().first(Size));
+  }
   /// Returns: Errc::bad_hex if `text` is not hexadecimal or has another length.
   static Result<FixedBytes> from_hex_text(std::string_view text) {
     TRY(const Bytes raw, from_hex(text));

@@ -1,10 +1,10 @@
 #include "ledger/genesis.h"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
 
+#include "core/decimal.h"
 #include "crypto/hash.h"
 #include "crypto/signing.h"
 #include "ledger/field_limits.h"
@@ -39,10 +39,7 @@ bool is_address(std::string_view address) {
   const std::size_t colon = address.rfind(':');
   if (colon == std::string_view::npos || colon == 0) return false;
   const std::string_view port = address.substr(colon + 1);
-  if (port.starts_with('0')) return false;
-  std::uint16_t number = 0;
-  const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), number);
-  return error == std::errc{} && end == port.data() + port.size() && number != 0;
+  return !port.starts_with('0') && parse_number<std::uint16_t>(port).has_value();
 }
 
 Result<void> check_chain_fields(const Genesis& genesis) {

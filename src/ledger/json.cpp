@@ -1,7 +1,8 @@
 #include "ledger/json.h"
 
 #include <algorithm>
-#include <charconv>
+
+#include "core/decimal.h"
 
 namespace baolian::ledger {
 namespace {
@@ -85,8 +86,9 @@ template <typename T>
 bool read_decimal(std::string_view text, T& out) {
   const std::string_view digits = !text.empty() && text[0] == '-' ? text.substr(1) : text;
   if (digits.empty() || (digits.size() > 1 && digits[0] == '0') || text == "-0") return false;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-  return error == std::errc{} && end == text.data() + text.size();
+  const auto number = parse_number<T>(text);
+  if (number) out = *number;
+  return number.has_value();
 }
 
 }  // namespace

@@ -1,9 +1,9 @@
 #include "messages/catalogue.h"
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
+#include "core/decimal.h"
 #include "messages/pattern.h"
 
 namespace baolian::messages {
@@ -72,9 +72,8 @@ nlohmann::json typed_value(const Detail& detail) {
   // An amount has all its minor digits, and its currency can follow.
   std::string digits(detail.value.substr(0, detail.value.find(' ')));
   std::erase_if(digits, [&](char one) { return one == ',' || (is_amount && one == '.'); });
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-  return error == std::errc{} && *end == '\0' ? nlohmann::json(number) : nlohmann::json();
+  const auto number = parse_number<std::int64_t>(digits);
+  return number ? nlohmann::json(*number) : nlohmann::json();
 }
 
 std::string filled(std::string_view text, const std::vector<Detail>& details) {

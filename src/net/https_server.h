@@ -60,7 +60,7 @@ struct HttpsServerConfig {
   std::uint32_t rate_min = 8 * 1024;
   std::uint32_t stop_grace_ms = 2000;  ///< how long stop() waits for requests in progress
   HttpHeaderCheck check_header = {};   ///< for requests with a body; none: accept all
-  bool uses_tls = true;  ///< false: plain HTTP, for a loopback address; `identity` is not used
+  bool uses_tls = true;                ///< false: plain HTTP, and `identity` is not used
 };
 
 struct HttpsCounters {

@@ -13,7 +13,6 @@
 #include "ledger/members.h"
 #include "net/https_server.h"
 #include "net/pem_identity.h"
-#include "net/text_server.h"
 #include "node/consortium/administration/backup_list.h"
 #include "node/consortium/governance/governance_routes.h"
 #include "node/consortium/governance/network_card.h"
@@ -84,9 +83,9 @@ struct Node::State {
   bool is_joining = false;
   /// Only the keys of its programs are unknown. A kill can lose the block that registered them.
   bool awaits_programs = false;
-  std::unique_ptr<net::HttpsServer> public_server;  // null if not configured
-  Bytes public_certificate;                         // in use, with its authorities
-  std::unique_ptr<net::TextServer> metrics_server;  // null if not configured
+  std::unique_ptr<net::HttpsServer> public_server;   // null if not configured
+  Bytes public_certificate;                          // in use, with its authorities
+  std::unique_ptr<net::HttpsServer> metrics_server;  // null if not configured
   Height known_certified;  ///< newest certified height in the log at the start
   /// See store_history.h. The submitter starts when this ends.
   std::atomic<bool> is_unconfirmed{false};
@@ -472,8 +471,20 @@ void Node::State::open_metrics() {
   if (config.metrics_listen.empty()) return;
   const auto listen = parse_host_port(config.metrics_listen);
   ASSERT(listen.has_value());  // checked with the configuration
-  auto started = net::TextServer::start({listen->host, listen->port},
-                                        [this] { return metrics_text(figures()); });
+  auto started = net::HttpsServer::start(
+      {.listen_address = listen->host,
+       .listen_port = listen->port,
+       .identity = {},
+       .thread_count = 1,
+       .connections_max = 16,
+       .body_bytes_max = 1024,
+       .uses_tls = false},
+      [this](const net::HttpRequest& request, const net::Responder& responder) {
+        constexpr const char* kText = "text/plain; version=0.0.4; charset=utf-8";
+        responder.respond(request.path == "/metrics"
+                              ? net::HttpResponse{200, kText, metrics_text(figures())}
+                              : net::HttpResponse{404, kText, "the page is /metrics\n"});
+      });
   if (!started) {
     spdlog::info("no metrics: {}; choose another metrics_listen", started.error().context);
     return;

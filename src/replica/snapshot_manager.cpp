@@ -1,7 +1,6 @@
 #include "replica/snapshot_manager.h"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <filesystem>
 #include <thread>
@@ -9,6 +8,7 @@
 #include "contracts/execute.h"
 #include "core/assert.h"
 #include "core/clock.h"
+#include "core/decimal.h"
 #include "core/file.h"
 #include "ledger/chain/stage_times.h"
 
@@ -44,10 +44,7 @@ Result<void> rename_durably(const std::string& from, const std::string& to) {
 }
 
 std::optional<Height> height_of(const std::string& name) {
-  Height out;
-  const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), out.value);
-  if (error != std::errc() || end != name.data() + name.size()) return std::nullopt;
-  return out;
+  return parse_number(name).transform([](std::uint64_t number) { return Height{number}; });
 }
 
 /// All nodes make a snapshot at the same height, and it takes seconds of CPU time. Without pauses

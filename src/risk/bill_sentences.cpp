@@ -5,25 +5,15 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/decimal.h"
 #include "risk/charges.h"
 #include "risk/resident.h"
 
 namespace baolian::risk {
 namespace {
 
-std::string with_decimal_point(std::uint64_t value, std::size_t digits) {
-  std::string out = std::to_string(value);
-  if (digits == 0) return out;
-  if (out.size() <= digits) out = std::string(digits + 1 - out.size(), '0') + out;
-  out.insert(out.size() - digits, 1, '.');
-  return out;
-}
-
 std::string units_in_words(std::uint64_t millionths) {
-  std::string out = with_decimal_point(millionths, 6);
-  out.erase(out.find_last_not_of('0') + 1);
-  if (out.back() == '.') out.pop_back();
-  return out;
+  return decimal_text(millionths, 6, Zeros::trimmed);
 }
 
 struct BillWording {
@@ -33,7 +23,7 @@ struct BillWording {
   std::uint8_t minor_digits = 2;
   bool is_zh = false;
 
-  std::string money(std::uint64_t minor) const { return with_decimal_point(minor, minor_digits); }
+  std::string money(std::uint64_t minor) const { return decimal_text(minor, minor_digits); }
 
   std::string days(std::uint64_t count) const {
     if (is_zh) return std::to_string(count) + " 天";

@@ -175,7 +175,7 @@ Charges::Charges(const contracts::ClaimPayload& bill) {
   std::uint64_t expected = total_of(bill);
   charges_.reserve(bill.items.size());
   for (Charge& line : lines_of_bill(bill)) {
-    const bool is_credit = std::ranges::binary_search(bill.additions.credits, line.place);
+    const bool is_credit = bill.additions.is_credit(line.place);
     std::uint64_t& sum = is_credit ? expected : listed;
     sum = capped_sum(sum, line.amount.value_or(0));
     (is_credit ? credits : charges_).push_back(std::move(line));

@@ -50,7 +50,6 @@ constexpr auto enum_names(Kind) {
                                           "forms", "sample", "emergency"});
 }
 constexpr bool needs_only_bill(Kind kind) { return kind <= Kind::quiet_days; }
-constexpr bool is_on_bills(Kind kind) { return kind <= Kind::policies || kind == Kind::sample; }
 constexpr bool is_on_staff(Kind kind) { return kind >= Kind::persons_read && kind <= Kind::forms; }
 
 enum class Act : std::uint8_t { mark = 1, stop = 2 };

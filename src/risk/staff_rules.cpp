@@ -4,6 +4,7 @@
 #include <span>
 
 #include "contracts/calendar.h"
+#include "core/text.h"
 
 namespace baolian::risk {
 namespace {
@@ -163,11 +164,7 @@ contracts::BothLanguages staff_sentence(const Rule& rule, const StaffExcess& exc
 
 }  // namespace
 
-std::string_view surname_of(std::string_view name) {
-  std::size_t end = 1;
-  while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xC0U) == 0x80U) ++end;
-  return name.substr(0, end);
-}
+std::string_view surname_of(std::string_view name) { return first_character(name); }
 
 std::optional<StaffFinding> check_staff(const Rule& rule, const StaffMember& member,
                                         const StaffDay& day) {

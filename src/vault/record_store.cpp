@@ -3,12 +3,12 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <deque>
 #include <filesystem>
 #include <set>
 
 #include "contracts/events.h"
+#include "core/decimal.h"
 #include "core/file.h"
 #include "core/staged_files.h"
 #include "crypto/hash.h"
@@ -82,11 +82,9 @@ std::optional<contracts::RecordRef> record_of_file(const std::string& name) {
   constexpr std::size_t kRecordIdDigits = 2 * RecordId::kSize;
   if (name.size() < kRecordIdDigits + 2 || name[kRecordIdDigits] != '.') return std::nullopt;
   const auto id = RecordId::from_hex_text(std::string_view(name).substr(0, kRecordIdDigits));
-  std::uint32_t version = 0;
-  const char* end = name.data() + name.size();
-  const auto parsed = std::from_chars(name.data() + kRecordIdDigits + 1, end, version);
-  if (!id || parsed.ec != std::errc{} || parsed.ptr != end) return std::nullopt;
-  return contracts::RecordRef{*id, version};
+  const auto version = parse_number<std::uint32_t>(name.substr(kRecordIdDigits + 1));
+  if (!id || !version) return std::nullopt;
+  return contracts::RecordRef{*id, *version};
 }
 
 bool is_destroyed_at(const std::string& stem) {

@@ -207,8 +207,7 @@ AssembledBill assemble(const DecisionInput& input) {
   const std::vector<Item>& items = input.payload.items;
   const BillAdditions& additions = input.payload.additions;
   const auto add = [&](const Item& item, std::size_t index) {
-    const bool is_credit =
-        std::binary_search(additions.credits.begin(), additions.credits.end(), index);
+    const bool is_credit = additions.is_credit(index);
     out.items.push_back(
         {&item, item.catalogue_class,
          compared_codes(input.engine, item.system, item.code, additions.item_codes, index),

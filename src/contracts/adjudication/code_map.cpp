@@ -81,8 +81,4 @@ Result<void> check_code_map(const CodeMap& map) {
   return ok();
 }
 
-Hash code_map_content_hash(const CodeMap& map) {
-  return crypto::hash_in_domain(crypto::domain::kPublicContent, {encode(map)});
-}
-
 }  // namespace baolian::contracts

@@ -98,7 +98,4 @@ struct CodeMap {
 /// Returns: Errc::bad_argument, naming the entry and the reason.
 Result<void> check_code_map(const CodeMap& map);
 
-/// H("public" || canonical bytes). Decisions and the catalogue refer to a map by this hash.
-Hash code_map_content_hash(const CodeMap& map);
-
 }  // namespace baolian::contracts

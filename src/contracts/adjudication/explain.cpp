@@ -10,6 +10,8 @@
 #include "contracts/adjudication/terms.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/price_limit.h"
+#include "core/decimal.h"
+#include "core/text.h"
 
 namespace baolian::contracts {
 namespace {
@@ -171,9 +173,7 @@ class Explanation {
       if (item.catalogue_class != CatalogueClass::c || !item.name.ends_with(kAbovePriceLimit)) {
         continue;
       }
-      const auto& credits = payload_.additions.credits;
-      std::uint64_t& sum =
-          std::binary_search(credits.begin(), credits.end(), i) ? returned : charged;
+      std::uint64_t& sum = payload_.additions.is_credit(i) ? returned : charged;
       sum = add_limited(sum, item.amount.value_or(0));
     }
     if (charged <= returned) return;
@@ -489,12 +489,7 @@ class Explanation {
     std::string out;
     for (const Tier& tier : tiers) {
       if (!out.empty()) out += pick({"，", "; "});
-      std::string percent = std::to_string(tier.ratio / 10'000);
-      if (tier.ratio % 10'000 != 0) {
-        std::string rest = std::to_string(10'000 + tier.ratio % 10'000).substr(1);
-        rest.erase(rest.find_last_not_of('0') + 1);
-        percent += '.' + rest;
-      }
+      const std::string percent = decimal_text(tier.ratio, 4, Zeros::trimmed);
       out += filled(pick({"{} 以上部分 {}%", "above {}, {}%"}), {money(tier.above), percent});
     }
     return out;
@@ -693,11 +688,7 @@ std::string explain(const Product& product, const ClaimPayload& payload, const D
                                     ? "计算过程过长，以下从略。如需完整内容，请向保险公司索取。\n"
                                     : "The rest of the computation is too long for this text. The "
                                       "insurer can give it to you.\n";
-  std::size_t end = kExplanationBytesMax - rest.size() - 1;
-  while ((static_cast<unsigned char>(out[end]) & 0xC0U) == 0x80U) --end;  // inside a character
-  out.resize(end);
-  out += '\n';
-  return out.append(rest);
+  return (clipped(out, kExplanationBytesMax - rest.size() - 1) + '\n').append(rest);
 }
 
 }  // namespace baolian::contracts

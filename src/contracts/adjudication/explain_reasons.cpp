@@ -5,6 +5,7 @@
 #include "contracts/adjudication/conditions/explain_conditions.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/explain_words.h"
+#include "core/decimal.h"
 
 namespace baolian::contracts {
 namespace {
@@ -241,18 +242,9 @@ std::string said_by_person(const Product& product, const ClaimPayload& payload,
 }
 
 std::string money_text(const Product& product, std::uint64_t minor, Language language) {
-  std::string digits = std::to_string(minor);
-  const std::size_t after_point = product.minor_digits;
-  if (digits.size() <= after_point) digits.insert(0, after_point + 1 - digits.size(), '0');
-  const std::size_t whole = digits.size() - after_point;
-  std::string out;
-  for (std::size_t i = 0; i < whole; ++i) {
-    if (i > 0 && (whole - i) % 3 == 0) out += ',';
-    out += digits[i];
-  }
-  if (after_point > 0) out += '.' + digits.substr(whole);
   const bool yuan = language == Language::zh && product.currency == "CNY";
-  return out + ' ' + (yuan ? std::string("元") : product.currency);
+  return grouped_decimal_text(minor, product.minor_digits) + ' ' +
+         (yuan ? std::string("元") : product.currency);
 }
 
 std::string outcome_text(Outcome outcome, Language language) {

@@ -6,6 +6,7 @@
 #include "contracts/adjudication/comparable_code.h"
 #include "contracts/adjudication/rules.h"
 #include "core/normalized_text.h"
+#include "core/text.h"
 
 namespace baolian::contracts {
 namespace {
@@ -51,8 +52,7 @@ std::string with_separators(std::string_view text) {
   std::string out;
   bool is_after_space = false;
   for (std::size_t at = 0, size = 0; at < text.size(); at += size) {
-    const auto continues = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; };
-    for (size = 1; at + size < text.size() && continues(text[at + size]);) ++size;
+    size = first_character(text.substr(at)).size();
     const std::string one = normalized(text.substr(at, size));
     const bool is_letter = one.size() == 1 && one >= "A" && one <= "Z";
     const bool is_after_digit = out.size() >= 3 && out.back() >= '0' && out.back() <= '9';

@@ -3,23 +3,21 @@
 #include <algorithm>
 #include <ranges>
 
+#include "core/text.h"
+
 namespace baolian::contracts {
 namespace {
 
-std::string listed(auto&& names) {
-  return names | std::views::join_with(std::string_view(", ")) | std::ranges::to<std::string>();
-}
-
 Error unknown_fact(std::string_view name) {
   const auto names = kStatedFacts | std::views::transform(enum_name<BillFact>);
-  return fail(Errc::bad_argument,
-              "a bill has no fact \"" + std::string(name) + "\"; the facts are " + listed(names));
+  return fail(Errc::bad_argument, "a bill has no fact \"" + std::string(name) +
+                                      "\"; the facts are " + comma_list(names));
 }
 
 Error unknown_value(BillFact fact, std::string_view value) {
   return fail(Errc::bad_argument, "the fact " + std::string(enum_name(fact)) + " has no value \"" +
                                       std::string(value) + "\"; its values are " +
-                                      listed(value_names(fact)));
+                                      comma_list(value_names(fact)));
 }
 
 }  // namespace

@@ -82,9 +82,7 @@ PublicSettlement public_settlement(const ClaimPayload& payload) {
   std::uint64_t returned = 0;
   for (std::size_t i = 0; i < payload.items.size(); ++i) {
     if (payload.items[i].catalogue_class != CatalogueClass::c) continue;
-    const auto& credits = payload.additions.credits;
-    const bool is_credit = std::binary_search(credits.begin(), credits.end(), i);
-    add(is_credit ? returned : out.class_c, payload.items[i].amount);
+    add(payload.additions.is_credit(i) ? returned : out.class_c, payload.items[i].amount);
   }
   out.class_c -= std::min(out.class_c, returned);
   return out;

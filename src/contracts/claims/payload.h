@@ -8,6 +8,7 @@
 /// UTC offset.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -233,6 +234,8 @@ struct BillAdditions {
   std::vector<FurtherCode> item_codes;
   std::vector<FurtherCode> diagnosis_codes;
   std::vector<std::uint16_t> credits;  ///< items whose amount and quantity are negative
+
+  bool is_credit(std::size_t item) const { return std::ranges::binary_search(credits, item); }
 
   FIELDS(BillAdditions){
       FIELD(item_codes, set_of(kItemCodesMax), "codes of items beside the first"),

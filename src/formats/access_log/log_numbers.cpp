@@ -1,9 +1,9 @@
 #include "formats/access_log/log_numbers.h"
 
-#include <charconv>
 #include <map>
 
 #include "contracts/calendar.h"
+#include "core/decimal.h"
 #include "formats/access_log/formats.h"
 
 namespace baolian::access_log {
@@ -49,11 +49,8 @@ std::optional<std::uint64_t> counter_of(std::string_view number, std::uint32_t d
     std::erase(date, '-');
     if (number.starts_with(date)) number = without_leading(number.substr(kDateDigits), "-_");
   }
-  std::uint64_t out = 0;
-  const char* const end = number.data() + number.size();
-  const auto read = std::from_chars(number.data(), end, out);
-  if (read.ec != std::errc{} || read.ptr != end || out > INT64_MAX) return std::nullopt;
-  return out;
+  const auto out = parse_number(number);
+  return out && *out <= INT64_MAX ? out : std::nullopt;
 }
 
 void LogNumbers::add(const std::vector<NumberRun>& more) {

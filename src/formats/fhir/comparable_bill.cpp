@@ -41,8 +41,7 @@ std::string codes(const std::string& system, const std::string& code,
 
 std::string item_text(const ClaimPayload& bill, std::size_t index) {
   const contracts::Item& item = bill.items[index];
-  const auto& credits = bill.additions.credits;
-  const bool is_credit = std::binary_search(credits.begin(), credits.end(), index);
+  const bool is_credit = bill.additions.is_credit(index);
   return part(codes(item.system, item.code, bill.additions.item_codes, index)) +
          part(normalized(item.name)) + part(std::string(enum_name(item.catalogue_class))) +
          part(item.quantity_millionths) + part(item.amount) + part(item.self_pay) + part(item.day) +

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/decimal.h"
 #include "core/normalized_text.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/strict_object.h"

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/text.h"
 #include "formats/fhir/fhir_xml.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/national/calls.h"
@@ -15,8 +16,6 @@
 
 namespace baolian::fhir {
 namespace {
-
-constexpr std::string_view kSpaces = " \t\r\n";
 
 /// The name of a known format other than FHIR: other exports of hospital programs, or a server's
 /// error page. Empty if the format is not recognized.
@@ -45,9 +44,8 @@ std::vector<std::string_view> lines_of(std::string_view text) {
     // Files that were joined have a byte-order mark each.
     if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
     text.remove_prefix(std::min(end + 1, text.size()));
-    const std::size_t first = line.find_first_not_of(kSpaces);
-    if (first == std::string_view::npos) continue;
-    out.push_back(line.substr(first, line.find_last_not_of(kSpaces) - first + 1));
+    line = trimmed(line);
+    if (!line.empty()) out.push_back(line);
   }
   return out;
 }
@@ -127,7 +125,7 @@ FileEnd end_of_file(std::string_view bytes) {
 
 Result<std::string> read_fhir_file(std::string_view bytes) {
   TRY(std::string text, to_utf8(bytes));
-  const std::size_t first = text.find_first_not_of(kSpaces);
+  const std::size_t first = text.find_first_not_of(kWhiteSpace);
   if (first == std::string::npos) return fail(Errc::bad_json, "the file is empty");
   if (const std::string_view kind = other_format(std::string_view(text).substr(first));
       !kind.empty()) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/normalized_text.h"
+#include "core/text.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/person_number.h"
 #include "formats/fhir/persons/identity_documents.h"
@@ -156,11 +157,8 @@ std::string shown_name(std::string_view written) {
   std::size_t with_room = 0;  // for kCut
   bool has_gap = false;
   while (!written.empty()) {
-    std::size_t size = 1;
-    while (size < written.size() && (static_cast<unsigned char>(written[size]) & 0xC0U) == 0x80U)
-      ++size;
-    const std::string_view character = written.substr(0, size);
-    written.remove_prefix(size);
+    const std::string_view character = first_character(written);
+    written.remove_prefix(character.size());
     if (is_gap_in_name(character)) {
       has_gap = !out.empty();
       continue;

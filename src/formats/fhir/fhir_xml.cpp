@@ -7,6 +7,7 @@
 #include <sstream>
 #include <vector>
 
+#include "core/text.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/text_encoding.h"
 #include "formats/fhir/xml/elements.h"
@@ -54,13 +55,6 @@ Result<void> check_markup(std::string_view text) {
     at = text.find_first_of("<&", end);
   }
   return ok();
-}
-
-std::string_view trimmed_value(std::string_view text) {
-  constexpr std::string_view kAround = " \t\r\n";
-  const std::size_t first = text.find_first_not_of(kAround);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(kAround) - first + 1);
 }
 
 bool is_json_number(std::string_view text) {
@@ -281,7 +275,7 @@ class JsonWriter {
   /// the reader refuses it and names its place.
   static std::string value_text(std::string_view value, std::string_view parent,
                                 std::string_view name) {
-    const std::string_view plain = trimmed_value(value);
+    const std::string_view plain = trimmed(value);
     const bool is_bare = (is_fhir_number(parent, name) && is_json_number(plain)) ||
                          (is_fhir_boolean(name) && (plain == "true" || plain == "false"));
     return is_bare ? std::string(plain) : json_quoted(value);

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <optional>
 
+#include "core/decimal.h"
+
 namespace baolian::fhir {
 namespace {
 
@@ -88,15 +90,7 @@ Result<std::uint64_t> parse_amount(std::string_view text, unsigned minor_digits)
 
 std::string format_money(std::uint64_t minor, unsigned minor_digits, std::string_view code) {
   ASSERT(minor_digits <= kMinorDigitsMax);
-  std::string digits = std::to_string(minor);
-  if (digits.size() <= minor_digits) digits.insert(0, minor_digits + 1 - digits.size(), '0');
-  const std::size_t whole = digits.size() - minor_digits;
-  std::string out;
-  for (std::size_t i = 0; i < whole; ++i) {
-    if (i > 0 && (whole - i) % 3 == 0) out += ',';
-    out += digits[i];
-  }
-  if (minor_digits > 0) out += '.' + digits.substr(whole);
+  std::string out = grouped_decimal_text(minor, minor_digits);
   if (!code.empty()) out += ' ' + std::string(code);
   return out;
 }

@@ -1,8 +1,8 @@
 #include "formats/fhir/strict_object.h"
 
 #include <algorithm>
-#include <charconv>
 
+#include "core/decimal.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/text_encoding.h"
@@ -38,14 +38,11 @@ std::string misspelt(const JsonNode& object, std::string_view key) {
 }
 
 Result<std::uint64_t> whole_of(const JsonNode& node, std::uint64_t max, const std::string& place) {
-  std::uint64_t out = 0;
-  const char* end = node.text.data() + node.text.size();
-  const auto read = std::from_chars(node.text.data(), end, out);
-  if (node.kind != JsonNode::Kind::number || read.ec != std::errc{} || read.ptr != end ||
-      out > max) {
+  const auto out = parse_number(node.text);
+  if (node.kind != JsonNode::Kind::number || !out || *out > max) {
     return bad(place, "must be a whole number of 0 to " + std::to_string(max));
   }
-  return out;
+  return *out;
 }
 
 Result<std::uint32_t> ratio_of(const std::string& text, const std::string& place) {
@@ -191,18 +188,6 @@ Result<StrictObject> parse_strict(std::string_view text, std::size_t bytes_max, 
   TRY(const std::string utf8, to_utf8(text));
   TRY(node, parse_json(utf8));
   return StrictObject::open(node, "");
-}
-
-std::string decimal_text(std::uint64_t minor, unsigned digits, Zeros zeros) {
-  std::string out = std::to_string(minor);
-  if (digits == 0) return out;
-  if (out.size() <= digits) out.insert(0, digits + 1 - out.size(), '0');
-  out.insert(out.size() - digits, 1, '.');
-  if (zeros == Zeros::trimmed) {
-    out.erase(out.find_last_not_of('0') + 1);
-    if (out.back() == '.') out.pop_back();
-  }
-  return out;
 }
 
 }  // namespace baolian::fhir

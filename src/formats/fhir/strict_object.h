@@ -90,9 +90,4 @@ class StrictObject {
 /// Returns: Errc::limit_exceeded above bytes_max; errors of parse_json().
 Result<StrictObject> parse_strict(std::string_view text, std::size_t bytes_max, JsonNode& node);
 
-/// Writes an amount or a share without separators, in the form that StrictObject reads: "6000.00"
-/// for (600000, 2, kept), "0.2" for (200000, 6, trimmed).
-enum class Zeros : std::uint8_t { kept, trimmed };
-std::string decimal_text(std::uint64_t minor, unsigned digits, Zeros zeros);
-
 }  // namespace baolian::fhir

@@ -10,11 +10,10 @@
 
 #include "core/bytes.h"
 #include "core/normalized_text.h"
+#include "core/text.h"
 
 namespace baolian::fhir {
 namespace {
-
-bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80; }
 
 /// Recognizes common files that are not text. Returns a sentence that names the format; empty if it
 /// is unknown.
@@ -50,10 +49,8 @@ std::string_view declared_encoding(std::string_view bytes) {
 
 /// The character that includes the byte at `offset`.
 std::string_view character_at(std::string_view text, std::size_t offset) {
-  while (offset > 0 && is_continuation(text[offset])) --offset;
-  std::size_t length = 1;
-  while (offset + length < text.size() && is_continuation(text[offset + length])) ++length;
-  return text.substr(offset, length);
+  while (offset > 0 && is_utf8_continuation(text[offset])) --offset;
+  return first_character(text.substr(offset));
 }
 
 /// The sign of JSON that a Chinese keyboard or a word processor replaced by this character; empty
@@ -168,8 +165,8 @@ std::string place_in_text(std::string_view text, std::size_t offset) {
   const auto line = 1 + std::count(before.begin(), before.end(), '\n');
   const std::size_t begin = before.rfind('\n') + 1;  // npos + 1 is 0
   const std::string_view of_line = before.substr(begin);
-  const auto column =
-      1 + std::count_if(of_line.begin(), of_line.end(), [](char c) { return !is_continuation(c); });
+  const auto column = 1 + std::count_if(of_line.begin(), of_line.end(),
+                                        [](char c) { return !is_utf8_continuation(c); });
   return "line " + std::to_string(line) + ", column " + std::to_string(column);
 }
 

@@ -5,15 +5,13 @@
 #include <ranges>
 #include <set>
 
+#include "core/text.h"
+
 namespace baolian::input {
 namespace {
 
 using contracts::BillFact;
 using contracts::FactValue;
-
-std::string comma_list(auto&& names) {
-  return names | std::views::join_with(std::string_view(", ")) | std::ranges::to<std::string>();
-}
 
 Result<std::vector<std::uint64_t>> read_fact_values(fhir::StrictObject& when, BillFact fact) {
   const std::string_view key = enum_name(fact);

@@ -38,11 +38,6 @@ std::string amount_text(const std::optional<std::uint64_t>& amount,
   return amount ? fhir::format_money(*amount, discharge.minor_digits, {}) : "-";
 }
 
-bool is_credit(const ClaimPayload& payload, std::size_t item) {
-  const auto& credits = payload.additions.credits;
-  return std::binary_search(credits.begin(), credits.end(), item);
-}
-
 std::string problem_sentence(const Problem& problem, const fhir::Discharge& discharge) {
   std::string out = "  ! " + problem_text(problem);
   if (problem.code == ProblemCode::base_cost_item_added) {
@@ -130,7 +125,7 @@ std::string item_table(const fhir::Discharge& discharge) {
   const auto& items = discharge.payload.items;
   for (std::size_t i = 0; i < items.size(); ++i) {
     const Item& item = items[i];
-    const std::string sign = is_credit(discharge.payload, i) ? "-" : "";
+    const std::string sign = discharge.payload.additions.is_credit(i) ? "-" : "";
     table.add_row({"", item.code, item.name, std::string(enum_name(item.catalogue_class)),
                    sign + amount_text(item.amount, discharge),
                    amount_text(item.self_pay, discharge)});
@@ -147,7 +142,8 @@ std::string dry_run_json(const fhir::DischargeFile& file) {
     const auto& payload = discharge.payload;
     for (std::size_t i = 0; i < payload.items.size(); ++i) {
       Json amount = amount_json(payload.items[i].amount);
-      if (is_credit(payload, i)) amount = -static_cast<std::int64_t>(*payload.items[i].amount);
+      if (payload.additions.is_credit(i))
+        amount = -static_cast<std::int64_t>(*payload.items[i].amount);
       items.push_back(Json{{"code", payload.items[i].code}, {"amount_minor", std::move(amount)}});
     }
     Json problems = Json::array();

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/decimal.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/strict_object.h"
@@ -424,11 +425,11 @@ Json ranges_json(const std::vector<CodeRange>& ranges) {
 }
 
 std::string written_amount(std::uint64_t minor, unsigned minor_digits) {
-  return fhir::decimal_text(minor, minor_digits, fhir::Zeros::kept);
+  return decimal_text(minor, minor_digits);
 }
 
 std::string written_ratio(std::uint32_t ratio) {
-  return fhir::decimal_text(ratio, fhir::kRatioDigits, fhir::Zeros::trimmed);
+  return decimal_text(ratio, fhir::kRatioDigits, Zeros::trimmed);
 }
 
 Json tiers_json(const std::vector<Tier>& tiers, unsigned minor_digits) {
@@ -541,7 +542,7 @@ std::string ranges_text(const std::vector<CodeRange>& ranges, const char* if_non
 
 /// Parts per million are ten-thousandths of a percent.
 std::string percent_text(std::uint32_t ratio) {
-  return fhir::decimal_text(ratio, 4, fhir::Zeros::trimmed) + '%';
+  return decimal_text(ratio, 4, Zeros::trimmed) + '%';
 }
 
 std::string class_text(const ProductClass& one) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/decimal.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/payload.h"
 #include "formats/fhir/strict_object.h"
@@ -78,12 +79,11 @@ std::string write_supplement_json(const BillSupplement& supplement, unsigned min
     out["items"].push_back({{"item", one.item}, {"class", enum_name(one.catalogue_class)}});
   }
   for (const Item& line : supplement.items) {
-    Json one = {
-        {"invoice", line.invoice},
-        {"name", line.name},
-        {"code", line.code},
-        {"amount", fhir::decimal_text(line.amount.value_or(0), minor_digits, fhir::Zeros::kept)},
-        {"class", enum_name(line.catalogue_class)}};
+    Json one = {{"invoice", line.invoice},
+                {"name", line.name},
+                {"code", line.code},
+                {"amount", decimal_text(line.amount.value_or(0), minor_digits)},
+                {"class", enum_name(line.catalogue_class)}};
     if (!line.system.empty()) one["system"] = line.system;
     if (line.day) one["day"] = fhir::format_civil_day(*line.day);
     out["lines"].push_back(std::move(one));

@@ -17,6 +17,8 @@ std::size_t text_width(std::string_view utf8);
 /// The text with '?' in place of control characters, characters that change the writing direction,
 /// and bytes that are not UTF-8.
 std::string printable(std::string_view text);
+/// The same as text or attribute of HTML and SVG.
+std::string markup_text(std::string_view text);
 
 enum class Align : std::uint8_t { left, right };
 

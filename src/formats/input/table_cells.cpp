@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/normalized_text.h"
+#include "core/text.h"
 #include "formats/input/table.h"
 #include "formats/input/table_words.h"
 
@@ -10,9 +11,7 @@ namespace baolian::input {
 
 std::string bare_cell(std::string_view cell) {
   constexpr std::string_view kAround = " \t\"'=";  // ="4403…" and '4403… keep a number a text
-  const std::size_t first = cell.find_first_not_of(kAround);
-  if (first == std::string_view::npos) return {};
-  return std::string(cell.substr(first, cell.find_last_not_of(kAround) - first + 1));
+  return std::string(trimmed(cell, kAround));
 }
 
 void replace_all(std::string& text, std::string_view from, std::string_view to) {

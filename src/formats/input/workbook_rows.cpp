@@ -11,6 +11,7 @@
 #include <map>
 #include <utility>
 
+#include "core/decimal.h"
 #include "formats/input/row_sources.h"
 #include "formats/input/table_cells.h"
 #include "formats/input/zipped_xml.h"
@@ -25,14 +26,6 @@ constexpr std::size_t kWorkbookPartsMax = 4'096;
 constexpr std::size_t kCellStylesMax = 65'536;
 constexpr std::size_t kEscapeBytes = 7;
 constexpr std::size_t kSharedBytesMax = 1024 * 1024 * 1024;
-
-template <typename Number>
-std::optional<Number> number_in_xml(std::string_view text) {
-  Number out{};
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return out;
-}
 
 /// The unit of UTF-16 in "_x000A_", if the text begins so.
 std::optional<std::uint32_t> escaped_unit(std::string_view text) {
@@ -131,7 +124,7 @@ struct MergedRange {
 std::optional<MergedRange> read_merged_range(std::string_view text) {
   const auto place = [](std::string_view cell) {
     const std::size_t digits = std::min(cell.size(), cell.find_first_of("0123456789"));
-    return std::pair(number_in_xml<std::uint32_t>(cell.substr(digits)).value_or(0),
+    return std::pair(parse_number<std::uint32_t>(cell.substr(digits)).value_or(0),
                      column_of(cell.substr(0, digits)).value_or(kSheetColumnsMax));
   };
   const auto [first_line, first_column] = place(text.substr(0, text.find(':')));
@@ -178,7 +171,7 @@ struct Workbook {
     std::vector<bool> struck_fonts;
     bool is_of_cells = false;
     const auto begin = [&](const XmlElement& element) {
-      const std::size_t format = number_in_xml<std::size_t>(element["numFmtId"]).value_or(0);
+      const std::size_t format = parse_number<std::size_t>(element["numFmtId"]).value_or(0);
       is_of_cells |= element.name == "cellXfs";
       if (element.name == "numFmt" && defined.size() < kCellStylesMax) {
         defined.emplace(format, defined_style(element["formatCode"]));
@@ -188,7 +181,7 @@ struct Workbook {
       if (strikes_out(element) && !struck_fonts.empty()) struck_fonts.back() = true;
       if (element.name == "xf" && is_of_cells && styles.size() < kCellStylesMax) {
         styles.push_back(defined.contains(format) ? defined[format] : built_in_style(format));
-        const std::size_t font = number_in_xml<std::size_t>(element["fontId"]).value_or(0);
+        const std::size_t font = parse_number<std::size_t>(element["fontId"]).value_or(0);
         styles.back().is_struck = font < struck_fonts.size() && struck_fonts[font];
       }
     };
@@ -201,7 +194,7 @@ struct Workbook {
   /// A number as a spreadsheet program knows it: with 15 digits.
   std::string number_text(std::string_view value, const CellStyle& style) const {
     constexpr double kLastDayNumber = 2'958'465;  // 9999-12-31
-    const auto number = number_in_xml<double>(value);
+    const auto number = parse_number<double>(value);
     if (!number) return std::string(value);
     const bool is_moment = *number >= 0 && *number <= kLastDayNumber &&
                            (style.has_time || (style.has_date && *number >= 1));
@@ -373,18 +366,18 @@ class WorkbookRows final : public RowSource {
       const std::string_view place = element["r"];
       column_ = column_of(place.substr(0, place.find_first_of("0123456789"))).value_or(column_);
       type_ = element["t"];
-      const std::size_t style = number_in_xml<std::size_t>(element["s"]).value_or(0);
+      const std::size_t style = parse_number<std::size_t>(element["s"]).value_or(0);
       style_ = style < book_->styles.size() ? book_->styles[style] : CellStyle();
       lacks_value_ = false;
       value_.clear();
     } else if (element.name == "row") {
-      const std::size_t line = number_in_xml<std::size_t>(element["r"]).value_or(line_ + 1);
+      const std::size_t line = parse_number<std::size_t>(element["r"]).value_or(line_ + 1);
       if (line <= line_ || line > kSheetRowsMax) return xml_->stop(book_->archive.damaged());
       line_ = line;
       column_ = 0;
       row_bytes_ = 0;
       marks_ = {.is_hidden = is_set(element["hidden"]) ||
-                             number_in_xml<double>(element["ht"]).value_or(1) < 1};
+                             parse_number<double>(element["ht"]).value_or(1) < 1};
     } else if (element.name == "f") {
       lacks_value_ = true;
     } else if (strikes_out(element)) {
@@ -414,7 +407,7 @@ class WorkbookRows final : public RowSource {
     if (value_.empty()) return;
     if (type_ == "s") {
       const auto& ends = book_->text_ends;
-      const std::size_t index = number_in_xml<std::size_t>(value_).value_or(ends.size());
+      const std::size_t index = parse_number<std::size_t>(value_).value_or(ends.size());
       if (index >= ends.size()) return xml_->stop(book_->archive.damaged());
       const std::size_t first = index == 0 ? 0 : ends[index - 1];
       if (!count_bytes(ends[index] - first)) return;

@@ -1,11 +1,11 @@
 #include "ledger/files/archive.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdio>
 #include <filesystem>
 
 #include "core/assert.h"
+#include "core/decimal.h"
 #include "core/file.h"
 
 namespace baolian::ledger {
@@ -14,13 +14,6 @@ namespace {
 constexpr std::string_view kNamePrefix = "blocks-";
 constexpr std::size_t kOpenFilesMax = 4;
 constexpr std::uint64_t kCertificateBytesMax = std::uint64_t{64} << 20;
-
-std::optional<std::uint64_t> number_of(std::string_view digits) {
-  std::uint64_t out = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  if (error != std::errc{} || end != digits.data() + digits.size()) return std::nullopt;
-  return out;
-}
 
 Error damaged_file(const HeightSpan& span, const Error& error) {
   return fail(error.code, "archive " + archive_name(span) + ", " + error.context +
@@ -45,8 +38,8 @@ std::optional<HeightSpan> archive_span_of(std::string_view file_name) {
       kNamePrefix.size(), file_name.size() - kNamePrefix.size() - kArchiveBlocksEnding.size());
   const std::size_t dash = numbers.find('-');
   if (dash == std::string_view::npos) return std::nullopt;
-  const auto first = number_of(numbers.substr(0, dash));
-  const auto last = number_of(numbers.substr(dash + 1));
+  const auto first = parse_number(numbers.substr(0, dash));
+  const auto last = parse_number(numbers.substr(dash + 1));
   if (!first || !last || *first == 0 || *first > *last) return std::nullopt;
   const HeightSpan span{Height{*first}, Height{*last}};
   // Accept only the exact name, so that 1 and 0000000001 are not two files of one span.

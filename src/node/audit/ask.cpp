@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "contracts/accounts/accounts.h"
+#include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
+#include "node/claims/accounts/account_routes.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
@@ -57,6 +60,19 @@ bool begins_before_rule(const ledger::Chain& chain, const Window& window,
 
 v1::AuditPeriod period_of(const Window& window) {
   return {window.from, window.to.value == UINT64_MAX ? std::nullopt : std::optional(window.to)};
+}
+
+Result<MonthWindow> window_of_month(const Services& services,
+                                    const std::optional<std::string>& asked) {
+  const std::int16_t zone = services.genesis.utc_offset_minutes;
+  auto month = static_cast<std::uint16_t>(
+      contracts::civil_month(contracts::civil_day(services.clock(), zone)));
+  if (asked) {
+    TRY(month, read_month(*asked));
+  }
+  Window window{{}, contracts::end_of_month(month, zone)};
+  if (month > 0) window.from = contracts::end_of_month(static_cast<std::uint16_t>(month - 1), zone);
+  return MonthWindow{contracts::civil_month_text(month), window};
 }
 
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window,

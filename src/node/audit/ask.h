@@ -23,6 +23,14 @@ Window window_of(const auto& in) {
 }
 v1::AuditPeriod period_of(const Window& window);
 
+struct MonthWindow {
+  std::string month;  ///< "2026-03"
+  Window window;
+};
+/// The present month if none is asked for. Returns: Errc::bad_argument.
+Result<MonthWindow> window_of_month(const Services& services,
+                                    const std::optional<std::string>& asked);
+
 /// Says in `left_out` if a part of the window lies before protocol version 2. Until then, the chain
 /// did not record what an institution refused to its own members.
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window,

@@ -71,7 +71,7 @@ RequestId id_of_part(const RequestId& id, std::size_t part) {
   if (part == 0) return id;
   Bytes text = to_bytes(id.view());
   append(text, as_bytes(std::to_string(part)));
-  return RequestId::from(BytesView(crypto::digest(text).bytes).first(RequestId::kSize));
+  return RequestId::from_prefix(crypto::digest(text));
 }
 
 Result<ledger::Operation> read_request(const v1::LegalRequestInput& one, const RequestId& id) {

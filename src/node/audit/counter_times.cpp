@@ -4,13 +4,11 @@
 #include <utility>
 
 #include "contracts/accounts/accounts.h"
-#include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/membership/membership.h"
 #include "node/audit/api/counts_api.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
-#include "node/claims/accounts/account_routes.h"
 
 namespace baolian::node {
 namespace {
@@ -106,14 +104,7 @@ Result<v1::AuditCounterTimes::Out> list_counter_times(const ApiCall& call,
   if (!is_authority(services)) {
     return fail(Errc::not_authorized, "only a bureau or a regulator compares the insurers");
   }
-  const std::int16_t zone = services.genesis.utc_offset_minutes;
-  auto month = static_cast<std::uint16_t>(
-      contracts::civil_month(contracts::civil_day(services.clock(), zone)));
-  if (in.month) {
-    TRY(month, read_month(*in.month));
-  }
-  audit::Window window{{}, contracts::end_of_month(month, zone)};
-  if (month > 0) window.from = contracts::end_of_month(static_cast<std::uint16_t>(month - 1), zone);
+  TRY(const auto asked, audit::window_of_month(services, in.month));
   std::map<InstitutionId, CounterTimes> counted;
   std::vector<FilingPlace> places;
   bool is_complete = true;
@@ -121,11 +112,10 @@ Result<v1::AuditCounterTimes::Out> list_counter_times(const ApiCall& call,
     const auto institution = contracts::find_institution(services.state(), id);
     if (!institution || !institution->is(ledger::InstitutionKind::insurer)) continue;
     counted.try_emplace(id);
-    is_complete = add_filings(services.chain, id, window, places) && is_complete;
+    is_complete = add_filings(services.chain, id, asked.window, places) && is_complete;
   }
   is_complete = count_filings(services.chain, std::move(places), counted) && is_complete;
-  v1::AuditCounterTimes::Out out{.month = contracts::civil_month_text(month),
-                                 .complete = is_complete};
+  v1::AuditCounterTimes::Out out{.month = asked.month, .complete = is_complete};
   for (auto& [id, times] : counted) {
     out.insurers.push_back({.insurer = id,
                             .insurer_name = institution_name(services.state(), id),

@@ -4,10 +4,8 @@
 #include <set>
 
 #include "contracts/accounts/accounts.h"
-#include "contracts/calendar.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
-#include "node/claims/accounts/account_routes.h"
 #include "node/records/emergency/emergency_api.h"
 #include "node/records/emergency/emergency_log.h"
 #include "node/runtime/api/api_json.h"
@@ -45,21 +43,14 @@ Result<v1::CountEmergencies::Out> count_emergencies(const ApiCall& call,
     return fail(Errc::not_authorized,
                 "only a bureau, a regulator or the hospital itself lists emergency accesses");
   }
-  const std::int16_t zone = services.genesis.utc_offset_minutes;
-  auto month = static_cast<std::uint16_t>(
-      contracts::civil_month(contracts::civil_day(services.clock(), zone)));
-  if (in.month) {
-    TRY(month, read_month(*in.month));
-  }
-  audit::Window window{{}, contracts::end_of_month(month, zone)};
-  if (month > 0) window.from = contracts::end_of_month(static_cast<std::uint16_t>(month - 1), zone);
+  TRY(const auto asked, audit::window_of_month(services, in.month));
   v1::CountEmergencies::Out out;
-  out.month = contracts::civil_month_text(month);
+  out.month = asked.month;
   EmergencyLog log(services.chain);
   for (const InstitutionId& id : all_institutions(services.state())) {
     const auto one = contracts::find_institution(services.state(), id);
     if (one && one->is(ledger::InstitutionKind::hospital) && (sees_all || id == services.self))
-      add_emergencies_of(services, log, id, window, out);
+      add_emergencies_of(services, log, id, asked.window, out);
   }
   std::ranges::stable_sort(out.hospitals, std::greater(), &v1::EmergenciesOfHospital::accesses);
   return out;

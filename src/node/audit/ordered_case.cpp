@@ -102,20 +102,7 @@ Result<void> compare_with_chain(const Services& services, CaseFile& file) {
     TRY(const auto invoice, read_state<contracts::InvoiceState>(services, key, "an invoice"));
     file.reported.push_back({tag, invoice.reported});
   }
-  contracts::ReportOnChain report;
-  report.subject_commitment = file.encounter.subject_commitment;
-  report.record_list = file.encounter.record_list;
-  report.first_month = file.encounter.first_month;
-  report.last_month = file.encounter.last_month;
-  report.care_subject = file.encounter.care_subject;
-  report.insured = file.claim.subject;
-  TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
-  if (is_insured) report.insured_derived = report.insured;
-  report.invoices = file.reported;
-  report.kind = file.encounter.kind;
-  report.settlement = file.encounter.settlement.confirmed;
-  file.differences = contracts::compare_report(report, file.payload);
-  return ok();
+  return compare_with_report(services, file);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "formats/fhir/money.h"
+#include "formats/input/table.h"
 #include "node/insurance/pricing/payout_curve.h"
 #include "node/insurance/pricing/svg.h"
 #include "node/insurance/pricing/texts.h"
@@ -105,7 +106,7 @@ std::string bars_svg(const std::vector<ChartBar>& bars, double deviation, bool i
     const auto persons = static_cast<double>(bars[i].persons);
     const double middle = kBarsLeft + room * (static_cast<double>(i) + 0.5);
     const std::string& name = bars[i].label->text(is_chinese);
-    out += fmt::format("<g><title>{}: {}</title>", pricing::svg_escaped(name), bars[i].persons);
+    out += fmt::format("<g><title>{}: {}</title>", input::markup_text(name), bars[i].persons);
     if (persons > 0) {
       out += fmt::format("<rect x='{:.1f}' y='{:.1f}' width='{:.1f}' height='{:.1f}' fill='{}'/>",
                          middle - width / 2, axis.y(persons), width, kBarsBottom - axis.y(persons),

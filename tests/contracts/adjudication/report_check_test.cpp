@@ -161,7 +161,7 @@ TEST_CASE("code map, product: content hashes are of the canonical bytes", "[adju
   const auto map_back = decode<CodeMap>(encode(map));
   REQUIRE(map_back.has_value());
   CHECK(*map_back == map);
-  CHECK(code_map_content_hash(*map_back) == code_map_content_hash(map));
+  CHECK(encode(*map_back) == encode(map));
 
   const Product product = city_product();
   const auto back = decode<Product>(encode(product));

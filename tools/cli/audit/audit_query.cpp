@@ -10,6 +10,7 @@
 #include "cli/records/reported_rows.h"
 #include "cli/runtime/output.h"
 #include "core/bytes.h"
+#include "core/text.h"
 #include "formats/fhir/person_number.h"
 #include "formats/input/table.h"
 #include "ledger/evidence/evidence_file.h"
@@ -26,13 +27,6 @@ std::string read_standard_input() {
   std::cin.read(out.data(), static_cast<std::streamsize>(out.size()));
   out.resize(static_cast<std::size_t>(std::cin.gcount()));
   return out;
-}
-
-std::string trimmed(const std::string& line) {
-  constexpr const char* kSpace = " \t\r\v\f";
-  const std::size_t first = line.find_first_not_of(kSpace);
-  if (first == std::string::npos) return {};
-  return line.substr(first, line.find_last_not_of(kSpace) - first + 1);
 }
 
 /// "proof.json" for the only list, "proof-reads_of_subject.json" for one of several; lists of one
@@ -382,7 +376,7 @@ Result<std::vector<std::string>> NumberOptions::read_all() const {
   std::size_t begin = 0;
   while (begin < text.size()) {
     const std::size_t end = std::min(text.find_first_of("\r\n", begin), text.size());
-    if (std::string line = trimmed(text.substr(begin, end - begin)); !line.empty()) {
+    if (std::string line{trimmed(text.substr(begin, end - begin), " \t\r\v\f")}; !line.empty()) {
       out.push_back(std::move(line));
     }
     begin = end + 1;

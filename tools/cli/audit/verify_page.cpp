@@ -21,22 +21,11 @@ td, li { overflow-wrap: anywhere; }
 constexpr const char* kTitleEn = "Verified evidence";
 constexpr const char* kTitleZh = "已验证的证据";
 
-std::string escaped(const std::string& text) {
-  std::string out;
-  for (const char c : input::printable(text)) {
-    out += c == '&'   ? "&amp;"
-           : c == '<' ? "&lt;"
-           : c == '>' ? "&gt;"
-           : c == '"' ? "&quot;"
-                      : std::string(1, c);
-  }
-  return out;
-}
-
 template <typename Lines>
 std::string elements(std::string_view tag, const Lines& lines) {
   std::string out;
-  for (const std::string& line : lines) out += fmt::format("<{0}>{1}</{0}>\n", tag, escaped(line));
+  for (const std::string& line : lines)
+    out += fmt::format("<{0}>{1}</{0}>\n", tag, input::markup_text(line));
   return out;
 }
 
@@ -68,7 +57,8 @@ std::string evidence_page(const std::vector<const ledger::EvidenceReport*>& repo
   std::string out = fmt::format(
       "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n<title>{}</title>\n"
       "<style>{}</style>\n</head>\n<body>\n<h1>{}</h1>\n",
-      enum_name(options.language), escaped(options.file_name), kStyle, pick(kTitleEn, kTitleZh));
+      enum_name(options.language), input::markup_text(options.file_name), kStyle,
+      pick(kTitleEn, kTitleZh));
   out += elements("p", options.opened);
   for (const ledger::EvidenceReport* report : reports) {
     if (reports.size() > 1) out += "<hr>\n";
@@ -83,7 +73,7 @@ std::string evidence_page(const std::vector<const ledger::EvidenceReport*>& repo
     out += elements("li", report->limits()) + "</ul>\n" + elements("p", report->certificate());
   }
   out += fmt::format("<p>{} {}, SHA-256 {}</p>\n</body>\n</html>\n",
-                     pick("Evidence file:", "证据文件："), escaped(options.file_name),
+                     pick("Evidence file:", "证据文件："), input::markup_text(options.file_name),
                      options.file_hash);
   return out;
 }

@@ -7,6 +7,7 @@
 #include "cli/runtime/output.h"
 #include "contracts/adjudication/conditions/conditions.h"
 #include "contracts/adjudication/conditions/explain_conditions.h"
+#include "core/decimal.h"
 #include "crypto/base64.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
@@ -42,11 +43,7 @@ struct AmountText {
 
 /// "1.5" from 1,500,000 millionths.
 std::string quantity_text(const Amount& millionths) {
-  if (!millionths) return kUnknown;
-  std::string out = fhir::format_money(*millionths, kQuantityDigits, "");
-  out.erase(out.find_last_not_of('0') + 1);
-  if (out.back() == '.') out.pop_back();
-  return out;
+  return millionths ? grouped_decimal_text(*millionths, kQuantityDigits, Zeros::trimmed) : kUnknown;
 }
 
 std::string class_text(CatalogueClass one) {
@@ -81,11 +78,6 @@ std::string role_text(contracts::DiagnosisRole role, const Words& say) {
                                   "术前诊断", "术后诊断", "结算诊断"});
   static_assert(kChinese.size() == enum_names(contracts::DiagnosisRole{}).size());
   return say(std::string(enum_name(role)).c_str(), kChinese[static_cast<std::size_t>(role)]);
-}
-
-bool is_credit(const ClaimPayload& bill, std::size_t item) {
-  const auto& credits = bill.additions.credits;
-  return std::binary_search(credits.begin(), credits.end(), item);
 }
 
 /// All codes of an item or a diagnosis: hospitals write their own beside the national one.
@@ -149,8 +141,8 @@ std::string items_text(const ClaimPayload& bill, const AmountText& amount, const
     rows.push_back({std::to_string(i + 1), std::to_string(one.invoice + 1),
                     codes_text(one.code, bill.additions.item_codes, i), text_or_unknown(one.name),
                     class_text(one.catalogue_class), quantity_text(one.quantity_millionths),
-                    (is_credit(bill, i) ? "-" : "") + amount(one.amount), amount(one.self_pay),
-                    one.day ? fhir::format_civil_day(*one.day) : kUnknown,
+                    (bill.additions.is_credit(i) ? "-" : "") + amount(one.amount),
+                    amount(one.self_pay), one.day ? fhir::format_civil_day(*one.day) : kUnknown,
                     text_or_unknown(one.prescriber)});
   }
   return table_text({{say("item", "项目")},
@@ -202,7 +194,7 @@ json item_json(const ClaimPayload& bill, std::size_t index) {
   add_amount(out, "quantity_millionths", item.quantity_millionths);
   add_amount(out, "amount_fen", item.amount);
   add_amount(out, "self_pay_fen", item.self_pay);
-  if (is_credit(bill, index)) out["amount_fen"] = -static_cast<std::int64_t>(*item.amount);
+  if (bill.additions.is_credit(index)) out["amount_fen"] = -static_cast<std::int64_t>(*item.amount);
   const json further = codes_json(bill.additions.item_codes, index);
   if (!further.empty()) out["further_codes"] = further;
   if (item.day) out["date"] = fhir::format_civil_day(*item.day);

@@ -19,11 +19,6 @@ namespace {
 
 using nlohmann::json;
 
-std::int64_t signed_at(const json& object, const char* name) {
-  const auto found = object.find(name);
-  return found != object.end() && found->is_number_integer() ? found->get<std::int64_t>() : 0;
-}
-
 bool is_given(const json& object, const char* name) {
   return object.contains(name) && !object[name].is_null();
 }
@@ -37,8 +32,8 @@ class SplitScreen {
       : split_(split), language_(std::move(language)) {}
 
   std::string text() const {
-    const std::int64_t total = signed_at(split_, "total");
-    const std::int64_t funds = signed_at(split_, "public");
+    const std::int64_t total = signed_number_at(split_, "total");
+    const std::int64_t funds = signed_number_at(split_, "public");
     std::string out = heading() + "\n" + name_line() + person_and_days();
     out += is_total_known()
                ? say({"费用总额 {}    医保基金支付 {}    个人负担金额 {}\n",
@@ -47,9 +42,10 @@ class SplitScreen {
                : say({"费用总额及医保基金支付金额不详\n", "bill and public funds: not known\n"});
     input::Table table({{""}, {""}, {"", input::Align::right}, {""}});
     for (const json& payer : split_["payers"]) {
-      table.add_row({text_at(payer, "insurer_name"), product_name_of(payer, language_),
-                     is_given(payer, "pays_fen") ? amount(signed_at(payer, "pays_fen")) : "-",
-                     remarks(payer)});
+      table.add_row(
+          {text_at(payer, "insurer_name"), product_name_of(payer, language_),
+           is_given(payer, "pays_fen") ? amount(signed_number_at(payer, "pays_fen")) : "-",
+           remarks(payer)});
     }
     table.add_row(patient_row());
     const std::string rows = table.text();
@@ -117,7 +113,7 @@ class SplitScreen {
     if (split_.value("consent_missing", false)) all.emplace_back("consent missing");
     const bool is_unconfirmed = split_.value("refund_unconfirmed", false);
     if (is_unconfirmed) all.emplace_back("refund not confirmed");
-    const std::int64_t due = is_unconfirmed ? 0 : signed_at(split_, "due_now_fen");
+    const std::int64_t due = is_unconfirmed ? 0 : signed_number_at(split_, "due_now_fen");
     const bool lacks_receipt = split_.value("receipt_missing", false);
     if (lacks_receipt) all.emplace_back("payment not recorded");
     if (split_.value("two_persons", false)) {
@@ -169,7 +165,7 @@ class SplitScreen {
   bool home_pays_by_bank() const {
     if (!is_given(split_, "region") || split_["region"]["state"] == "not_sent") return false;
     for (const json& payer : split_["payers"]) {
-      if (signed_at(payer, "by_bank_fen") > 0) return true;
+      if (signed_number_at(payer, "by_bank_fen") > 0) return true;
     }
     return deducts_nothing();
   }
@@ -182,7 +178,7 @@ class SplitScreen {
 
   bool row_shows_cash() const {
     return home_pays_by_bank() && split_.value("at_counter", false) &&
-           signed_at(split_, "due_now_fen") >= 0;
+           signed_number_at(split_, "due_now_fen") >= 0;
   }
 
   std::vector<std::string> patient_row() const {
@@ -190,15 +186,16 @@ class SplitScreen {
     if (!is_share_known()) return {pays, "", "-", say({"不详", "not known"})};
     if (row_shows_cash()) {
       return {say({"患者现应交", "the patient now pays"}), "",
-              amount(signed_at(split_, "due_now_fen")), deducts_nothing() ? "" : patient_remark()};
+              amount(signed_number_at(split_, "due_now_fen")),
+              deducts_nothing() ? "" : patient_remark()};
     }
-    const std::int64_t share = signed_at(split_, "patient_pays_fen");
+    const std::int64_t share = signed_number_at(split_, "patient_pays_fen");
     if (!home_pays_by_bank()) return {pays, "", amount(share), patient_remark()};
-    std::int64_t rest = signed_at(split_, "total") - signed_at(split_, "public");
+    std::int64_t rest = signed_number_at(split_, "total") - signed_number_at(split_, "public");
     std::int64_t overpaid = 0;
     for (const json& payer : split_["payers"]) {
-      rest -= signed_at(payer, "pays_fen");
-      overpaid += signed_at(payer, "kept_fen");
+      rest -= signed_number_at(payer, "pays_fen");
+      overpaid += signed_number_at(payer, "kept_fen");
     }
     return {say({"患者最终负担", "the patient's share in the end"}), "",
             amount(std::clamp(rest + overpaid, share, share + overpaid)), patient_remark()};
@@ -209,7 +206,7 @@ class SplitScreen {
   bool is_share_known() const { return !split_.value("share_is_unknown", false); }
 
   bool is_total_known() const {
-    return signed_at(split_, "total") > 0 || split_.value("reversed", false);
+    return signed_number_at(split_, "total") > 0 || split_.value("reversed", false);
   }
 
   std::string heading() const {
@@ -260,35 +257,35 @@ class SplitScreen {
     const auto add = [&](bool is_shown, std::int64_t value, const contracts::Words& words) {
       if (is_shown) out += say({"；", "; "}) + say(words, {amount(value)});
     };
-    const std::int64_t pays = signed_at(payer, "pays_fen");
+    const std::int64_t pays = signed_number_at(payer, "pays_fen");
     const bool has_grant = is_given(payer, "granted_fen");
     add(pays != 0 && payer["state"] != "agreed", pays,
         has_grant || can_rise()
             ? contracts::Words{"{} 为此前核定的金额，可能变动",
                                "{} was decided earlier and can change"}
             : contracts::Words{"{} 为按更正前账单核定的金额", "{} is for the earlier bill"});
-    const std::int64_t difference = signed_at(payer, "difference_fen");
+    const std::int64_t difference = signed_number_at(payer, "difference_fen");
     add(difference > 0, difference, {"比更正前多 {}", "{} more than before"});
     add(difference < 0, -difference, {"比更正前少 {}", "{} less than before"});
-    const std::int64_t by_bank = signed_at(payer, "by_bank_fen");
+    const std::int64_t by_bank = signed_number_at(payer, "by_bank_fen");
     const bool is_others = split_.value("two_persons", false);
     add(is_others && by_bank > 0, by_bank,
         {"累计向被记错的参保人转账 {}", "{} by bank to the wrongly named person"});
     add(is_others && by_bank < 0, -by_bank, {"已退回保险公司 {}", "{} returned to the insurer"});
     add(!is_others && by_bank > 0, by_bank,
         {has_grant ? "累计应向患者转账 {}" : "其中 {} 转账给患者", "{} by bank to the patient"});
-    const std::int64_t untransferred = signed_at(payer, "untransferred_fen");
+    const std::int64_t untransferred = signed_number_at(payer, "untransferred_fen");
     add(untransferred > 0, untransferred,
         {"其中 {} 尚未确认转出", "{} of it not confirmed as transferred"});
     add(has_grant && by_bank > pays, by_bank - pays,
         {"已向医院扣回 {}", "{} charged to the hospital"});
     add(!is_others && by_bank < 0, -by_bank,
         {"患者已退回保险公司 {}", "the patient returned {} to the insurer"});
-    const std::int64_t benefit = signed_at(payer, "benefit_fen");
+    const std::int64_t benefit = signed_number_at(payer, "benefit_fen");
     add(benefit != 0, benefit, {"其中 {} 为定额给付", "{} is a fixed benefit"});
-    const std::int64_t kept = signed_at(payer, "kept_fen");
-    const std::int64_t granted = signed_at(payer, "granted_fen");
-    const std::int64_t set_off = signed_at(payer, "set_off_fen");
+    const std::int64_t kept = signed_number_at(payer, "kept_fen");
+    const std::int64_t granted = signed_number_at(payer, "granted_fen");
+    const std::int64_t set_off = signed_number_at(payer, "set_off_fen");
     add(has_grant && granted != pays, granted, {"应赔 {}", "{} approved"});
     add(set_off > 0, set_off, {"已抵扣此前多付的 {}", "{} set off against an overpayment"});
     const std::int64_t deductible = std::min(kept, untransferred);
@@ -299,7 +296,7 @@ class SplitScreen {
         {"多付 {}，应退回保险公司", "{} overpaid, owed to the insurer"});
     add(kept > deductible && !has_grant, kept - deductible,
         {"其中 {} 为多付未收回", "{} kept, though no longer due"});
-    add(is_given(payer, "previewed_fen"), signed_at(payer, "previewed_fen"),
+    add(is_given(payer, "previewed_fen"), signed_number_at(payer, "previewed_fen"),
         {"预结算为 {}", "the preview said {}"});
     return out;
   }
@@ -313,7 +310,7 @@ class SplitScreen {
   std::string patient_remark() const {
     if (can_rise()) {
       return say({"尚未确定，最多可能增至 {}", "not final yet; it can rise to {}"},
-                 {amount(signed_at(split_, "patient_pays_at_most_fen"))});
+                 {amount(signed_number_at(split_, "patient_pays_at_most_fen"))});
     }
     if (split_.value("complete", true)) return "";
     if (awaits_office() || is_bill_in_doubt()) return say({"尚未确定", "not final yet"});
@@ -332,8 +329,8 @@ class SplitScreen {
 
   /// Of a preview. A split says it with the cash that is due.
   std::string surplus() const {
-    std::int64_t rest = signed_at(split_, "public") - signed_at(split_, "total");
-    for (const json& payer : split_["payers"]) rest += signed_at(payer, "pays_fen");
+    std::int64_t rest = signed_number_at(split_, "public") - signed_number_at(split_, "total");
+    for (const json& payer : split_["payers"]) rest += signed_number_at(payer, "pays_fen");
     if (split_.contains("stay") || rest <= 0) return "";
     return say({"赔款超过个人负担金额，医院应支付给患者 {}\n",
                 "the payouts exceed the patient's share before insurance: the hospital pays the "
@@ -355,11 +352,11 @@ class SplitScreen {
     std::int64_t by_bank = 0;
     bool has_grant = false;
     for (const json& payer : split_["payers"]) {
-      by_bank += signed_at(payer, "by_bank_fen");
+      by_bank += signed_number_at(payer, "by_bank_fen");
       has_grant = has_grant || is_given(payer, "granted_fen");
     }
-    if (!has_grant || deducts_nothing() || by_bank <= 0 || signed_at(split_, "due_now_fen") <= 0 ||
-        split_.value("two_persons", false))
+    if (!has_grant || deducts_nothing() || by_bank <= 0 ||
+        signed_number_at(split_, "due_now_fen") <= 0 || split_.value("two_persons", false))
       return "";
     return say({"保险公司转账给患者的 {} 不在窗口抵扣，因此应交医院的总额可能高于自付金额\n",
                 "the counter does not deduct the {} that insurers pay the patient by bank, so it "
@@ -369,11 +366,11 @@ class SplitScreen {
 
   /// Without a receipt, the patient's share would be the only amount on the screen.
   std::string total_at_counter() const {
-    std::int64_t due = signed_at(split_, "total") - signed_at(split_, "public");
+    std::int64_t due = signed_number_at(split_, "total") - signed_number_at(split_, "public");
     std::int64_t by_bank = 0;
     for (const json& payer : split_["payers"]) {
-      due -= signed_at(payer, "to_hospital_fen");
-      by_bank += signed_at(payer, "by_bank_fen");
+      due -= signed_number_at(payer, "to_hospital_fen");
+      by_bank += signed_number_at(payer, "by_bank_fen");
     }
     if (by_bank <= 0 || due <= 0 || !is_total_known() || !split_.value("complete", false))
       return "";
@@ -392,50 +389,52 @@ class SplitScreen {
   /// Left out once it differs from the cash that is due, because a part of it has changed hands.
   std::string correction() const {
     // The patient may then owe more than either sentence says.
-    if (is_bill_in_doubt() || (can_rise() && signed_at(split_, "certain_fen") == 0)) return "";
-    const std::int64_t due =
-        signed_at(split_, "patient_pays_more_fen") - signed_at(split_, "patient_gets_back_fen");
-    if (split_.value("complete", true) && due != signed_at(split_, "due_now_fen")) return "";
+    if (is_bill_in_doubt() || (can_rise() && signed_number_at(split_, "certain_fen") == 0))
+      return "";
+    const std::int64_t due = signed_number_at(split_, "patient_pays_more_fen") -
+                             signed_number_at(split_, "patient_gets_back_fen");
+    if (split_.value("complete", true) && due != signed_number_at(split_, "due_now_fen")) return "";
     if (is_given(split_, "patient_pays_more_fen")) {
       return say({"因账单更正，患者应补交 {}", "after the correction the patient pays {} more"},
-                 {amount(signed_at(split_, "patient_pays_more_fen"))}) +
+                 {amount(signed_number_at(split_, "patient_pays_more_fen"))}) +
              (split_.value("complete", true) ? "\n"
                                              : say({"，保险公司核定后可能减少\n",
                                                     ", or less once all insurers have decided\n"}));
     }
-    if (signed_at(split_, "patient_gets_back_fen") == 0) return "";
+    if (signed_number_at(split_, "patient_gets_back_fen") == 0) return "";
     // The whole refund includes the insurers' money, and can be more than the patient ever paid.
     if (!split_.value("complete", true)) {
       return say({"因账单更正，现可退还患者 {}，保险公司核定后可能增加\n",
                   "after the correction the patient gets back {}, or more once all insurers have "
                   "decided\n"},
-                 {amount(signed_at(split_, "certain_fen"))});
+                 {amount(signed_number_at(split_, "certain_fen"))});
     }
     return say({"因账单更正，应退还患者 {}，其中已确定 {}\n",
                 "after the correction the patient gets back {}, of which {} is certain\n"},
-               {amount(signed_at(split_, "patient_gets_back_fen")),
-                amount(signed_at(split_, "certain_fen"))});
+               {amount(signed_number_at(split_, "patient_gets_back_fen")),
+                amount(signed_number_at(split_, "certain_fen"))});
   }
 
   /// While the patient is at the counter, the last row says it.
   std::string cash() const {
-    const std::int64_t due = signed_at(split_, "due_now_fen");
+    const std::int64_t due = signed_number_at(split_, "due_now_fen");
     if (!split_.contains("stay") || split_.value("paid_is_assumed", false) ||
-        (row_shows_cash() && signed_at(split_, "paid_fen") == 0) ||
-        (split_.value("at_counter", false) && due == signed_at(split_, "patient_pays_fen"))) {
+        (row_shows_cash() && signed_number_at(split_, "paid_fen") == 0) ||
+        (split_.value("at_counter", false) &&
+         due == signed_number_at(split_, "patient_pays_fen"))) {
       return "";
     }
-    std::string paid = amount(signed_at(split_, "paid_fen"));
+    std::string paid = amount(signed_number_at(split_, "paid_fen"));
     if (split_.value("two_persons", false)) {
       return say({"两人合计已付 {}，其中被记错的参保人：{}\n",
                   "paid {} by both persons; the wrongly named person's part: {}\n"},
                  {paid, is_given(split_, "wrong_person_paid_fen")
-                            ? amount(signed_at(split_, "wrong_person_paid_fen"))
+                            ? amount(signed_number_at(split_, "wrong_person_paid_fen"))
                             : say({"不详", "not known"})});
     }
     if (is_given(split_, "paid_back_fen")) {
       paid += say({"（已退款或调减 {}）", " (after {} paid back or corrected)"},
-                  {amount(signed_at(split_, "paid_back_fen"))});
+                  {amount(signed_number_at(split_, "paid_back_fen"))});
     }
     if (due == 0 && awaits_office()) return say({"患者已付 {}\n", "paid {}\n"}, {paid});
     if (due == 0) return say({"患者已付 {}，已结清\n", "paid {}; nothing is due now\n"}, {paid});

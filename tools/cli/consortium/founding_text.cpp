@@ -2,12 +2,12 @@
 
 #include <CLI/CLI.hpp>
 #include <cctype>
-#include <charconv>
 #include <filesystem>
 
 #include "cli/runtime/client.h"
 #include "cli/runtime/output.h"
 #include "contracts/parameters.h"
+#include "core/decimal.h"
 #include "core/file.h"
 
 namespace baolian::cli {
@@ -70,11 +70,8 @@ std::string kinds_text(const ledger::Institution& institution) {
 Result<crypto::Parameter> parse_parameter(const std::string& text) {
   const std::size_t at = text.find('=');
   const auto id = enum_from_name<contracts::ParameterId>(text.substr(0, at));
-  std::uint64_t value = 0;
-  const char* const end = text.data() + text.size();
-  const bool is_whole = at != std::string::npos &&
-                        std::from_chars(text.data() + at + 1, end, value).ptr == end && value > 0;
-  if (id && is_whole) return crypto::Parameter{static_cast<std::uint16_t>(*id), value};
+  const auto value = at == std::string::npos ? std::nullopt : parse_number(text.substr(at + 1));
+  if (id && value > 0U) return crypto::Parameter{static_cast<std::uint16_t>(*id), *value};
   std::string known;
   for (const auto name : enum_names(contracts::ParameterId{})) {
     if (!name.empty()) known += " " + std::string(name);

@@ -4,7 +4,6 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <charconv>
 
 #include "cli/consortium/founding_text.h"
 #include "cli/consortium/member_request.h"
@@ -14,6 +13,7 @@
 #include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
 #include "contracts/rules.h"
+#include "core/decimal.h"
 #include "node/runtime/founding/admission.h"
 #include "node/runtime/founding/institution_card.h"
 
@@ -124,17 +124,14 @@ Result<void> change_rules(const ProposalOptions& options, GovernanceChanges& cha
   for (const std::string& text : options.parameters) {
     const std::size_t split = text.find('=');
     const auto id = enum_from_name<contracts::ParameterId>(std::string_view(text).substr(0, split));
-    std::uint64_t value = 0;
-    const char* const end = text.data() + text.size();
-    const char* const digits = split == std::string::npos ? end : text.data() + split + 1;
-    const auto read = std::from_chars(digits, end, value);
-    const bool is_number = read.ec == std::errc{} && read.ptr == end;
-    if (!id || !is_number) {
+    const auto value =
+        split == std::string::npos ? std::nullopt : parse_number(text.substr(split + 1));
+    if (!id || !value) {
       return fail(Errc::bad_argument,
                   "--parameter is NAME=VALUE with a whole number; docs/reference/parameters.md has "
                   "the names");
     }
-    changes.parameters.push_back({static_cast<std::uint16_t>(*id), value});
+    changes.parameters.push_back({static_cast<std::uint16_t>(*id), *value});
   }
   std::sort(changes.parameters.begin(), changes.parameters.end());
   for (const std::string& text : options.attestors) {

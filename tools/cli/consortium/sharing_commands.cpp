@@ -8,6 +8,7 @@
 
 #include "cli/insurance/figures_commands.h"
 #include "contracts/operations.h"
+#include "core/decimal.h"
 #include "crypto/base64.h"
 #include "ledger/transaction.h"
 
@@ -149,10 +150,7 @@ Result<json> send_shared(Context& context, const std::vector<std::string>& paths
 }  // namespace
 
 std::string share_text(std::uint64_t share) {
-  std::string out = fmt::format("{}.{:04}", share / 10'000, share % 10'000);
-  out.erase(out.find_last_not_of('0') + 1);
-  if (out.back() == '.') out.pop_back();
-  return out + " %";
+  return decimal_text(share, 4, Zeros::trimmed) + " %";
 }
 
 std::string sharers_text(const json& sharers) {

@@ -11,6 +11,7 @@
 
 #include "cli/runtime/progress_line.h"
 #include "cli/runtime/table_options.h"
+#include "core/decimal.h"
 #include "core/file.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/strict_object.h"
@@ -77,11 +78,11 @@ class SimulationText {
     std::string out = input::printable(is_chinese_ ? first_.name.zh : first_.name.en) + "\n" +
                       counted_text(report_.bills) + " bills";
     if (report_.weight_ppm != pricing::kMillion) {
-      out += ", each for " + fhir::decimal_text(report_.weight_ppm, 6, fhir::Zeros::trimmed);
+      out += ", each for " + decimal_text(report_.weight_ppm, 6, Zeros::trimmed);
     }
     if (report_.growth_ppm != 0) {
       const auto size = static_cast<std::uint64_t>(std::abs(report_.growth_ppm));
-      out += fmt::format(", expenses {} % {}", fhir::decimal_text(size, 4, fhir::Zeros::trimmed),
+      out += fmt::format(", expenses {} % {}", decimal_text(size, 4, Zeros::trimmed),
                          report_.growth_ppm > 0 ? "higher" : "lower");
     }
     out += ": " + money(report_.billed_fen, report_.currency) + "\nPolicy year";

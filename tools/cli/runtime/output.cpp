@@ -110,18 +110,6 @@ Result<std::uint64_t> typed_amount(const Context& context, std::string text,
   return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
 }
 
-std::string text_at(const nlohmann::json& object, const char* name) {
-  const auto found = object.find(name);
-  if (found == object.end() || found->is_null()) return "-";
-  return input::printable(found->is_string() ? found->get_ref<const std::string&>()
-                                             : found->dump());
-}
-
-std::string exact_text_at(const nlohmann::json& object, const char* name) {
-  const auto found = object.find(name);
-  return found != object.end() && found->is_string() ? found->get<std::string>() : "";
-}
-
 std::string listed(const nlohmann::json& texts, const char* none) {
   std::string out;
   for (const auto& text : texts) out += (out.empty() ? "" : ", ") + text.get<std::string>();
@@ -227,11 +215,6 @@ std::string money_at(const nlohmann::json& object, const char* name, const std::
   const auto found = object.find(name);
   if (found == object.end() || !found->is_number_integer()) return "-";
   return signed_money(found->get<std::int64_t>(), currency);
-}
-
-std::uint64_t number_at(const nlohmann::json& object, const char* name) {
-  const auto found = object.find(name);
-  return found != object.end() && found->is_number_unsigned() ? found->get<std::uint64_t>() : 0;
 }
 
 }  // namespace baolian::cli

@@ -10,6 +10,7 @@
 #include "cli/runtime/client.h"
 #include "core/codec.h"
 #include "formats/input/table.h"
+#include "node/runtime/api/answer_members.h"
 
 namespace baolian::cli {
 
@@ -41,12 +42,9 @@ inline constexpr std::size_t kShortIdDigits = 8;
 nlohmann::json with_short_ids(const Context& context, nlohmann::json answer);
 /// The first digits of any id, for a narrow column.
 std::string short_id(const nlohmann::json& value);
-/// A member as text for people: "-" if absent or null, control characters as '?', so that another
-/// system's text stays on its line.
-std::string text_at(const nlohmann::json& object, const char* name);
-/// A member's exact text, for programs; empty if it is none.
-std::string exact_text_at(const nlohmann::json& object, const char* name);
-std::uint64_t number_at(const nlohmann::json& object, const char* name);
+using node::exact_text_at;
+using node::number_at;
+using node::text_at;
 
 /// The texts of a list with commas between them; `none` if that is empty.
 std::string listed(const nlohmann::json& texts, const char* none = "");

@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <iostream>
 
+#include "core/text.h"
 #include "formats/input/table.h"
 
 namespace baolian::cli {
@@ -16,8 +17,8 @@ namespace {
 /// Bytes at the end that begin a UTF-8 character and do not end it.
 std::size_t unfinished_bytes(std::string_view text) {
   for (std::size_t back = 1; back <= std::min<std::size_t>(3, text.size()); ++back) {
+    if (is_utf8_continuation(text[text.size() - back])) continue;
     const auto byte = static_cast<unsigned char>(text[text.size() - back]);
-    if ((byte & 0xC0U) == 0x80) continue;  // within a character
     const std::size_t size = byte < 0xC0 ? 1 : byte < 0xE0 ? 2 : byte < 0xF0 ? 3 : 4;
     return size > back ? back : 0;
   }

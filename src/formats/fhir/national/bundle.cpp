@@ -18,7 +18,6 @@ namespace baolian::fhir {
 namespace {
 
 constexpr const char* kOwnNames = "https://baolian.example/fhir/";
-constexpr const char* kResidentNumbers = "urn:oid:2.16.156.10011.1.3";
 constexpr const char* kOfStay = R"(,"encounter":[{"reference":"Encounter/stay"}])";
 /// Sums of all lines of a stay then fit.
 constexpr std::uint64_t kCallFenMax = 100'000'000'000'000;

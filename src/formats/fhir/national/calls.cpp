@@ -7,12 +7,12 @@
 #include <set>
 
 #include "core/normalized_text.h"
+#include "core/text.h"
 #include "formats/fhir/fhir_bundle.h"
 
 namespace baolian::fhir {
 namespace {
 
-constexpr std::string_view kJsonSpaces = " \t\r\n";
 constexpr std::size_t kCallNotesMax = 100;
 /// Each call is compared with the others that have its msgid.
 constexpr std::size_t kCallsOfMsgidMax = 16;
@@ -213,10 +213,7 @@ std::string NationalCall::place() const {
 
 std::string field_of(const JsonNode* owner, std::string_view key) {
   const JsonNode* node = member_in(owner, key);
-  if (node == nullptr) return {};
-  const std::size_t first = node->text.find_first_not_of(kJsonSpaces);
-  if (first == std::string::npos) return {};
-  return node->text.substr(first, node->text.find_last_not_of(kJsonSpaces) - first + 1);
+  return std::string(node == nullptr ? "" : trimmed(node->text));
 }
 
 std::string code_of(const JsonNode* owner, std::string_view key) {
@@ -237,7 +234,7 @@ bool has_national_calls(std::string_view text) {
 }
 
 Result<JsonNode> parse_national_calls(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(kJsonSpaces);
+  const std::size_t first = text.find_first_not_of(kWhiteSpace);
   if (first == std::string_view::npos || text[first] != '{') return parse_json(text);
   // The lines stay where they are, so that an error names the right one.
   std::string list = "[";
@@ -253,7 +250,7 @@ Result<JsonNode> parse_national_calls(std::string_view text) {
     if (!is_quoted && c == '{') ++depth;
     if (!is_quoted && c == '}' && --depth == 0) list += ',';
   }
-  list.resize(list.find_last_not_of(kJsonSpaces) + 1);
+  list.resize(list.find_last_not_of(kWhiteSpace) + 1);
   if (depth == 0 && list.back() == ',') list.back() = ']';
   return parse_json(list);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/normalized_text.h"
+#include "core/text.h"
 #include "formats/input/lists/list_heading.h"
 #include "formats/input/table.h"
 
@@ -11,17 +12,14 @@ namespace baolian::input {
 std::string shown_cell(std::string_view cell) {
   constexpr std::size_t kShownBytes = 240;
   constexpr std::size_t kDigitsShown = 8;
-  std::size_t size = std::min(cell.size(), kShownBytes);
-  while (size > 0 && size < cell.size() && (static_cast<unsigned char>(cell[size]) & 0xC0U) == 0x80)
-    --size;
-  std::string out = printable(cell.substr(0, size));
+  std::string out = printable(clipped(cell, kShownBytes));
   if (is_long_number(out)) out = normalized(out);
   std::size_t run = 0;
   for (char& c : out) {
     run = c >= '0' && c <= '9' ? run + 1 : 0;
     if (run > kDigitsShown) c = '*';
   }
-  return size < cell.size() ? out + "…" : out;
+  return cell.size() > kShownBytes ? out + "…" : out;
 }
 
 void UnreadColumn::add(std::string_view cell) {

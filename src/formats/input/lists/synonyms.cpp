@@ -9,6 +9,7 @@
 
 #include "core/assert.h"
 #include "core/normalized_text.h"
+#include "core/text.h"
 #include "formats/input/table_cells.h"
 
 namespace baolian::input {
@@ -161,7 +162,7 @@ Says values_in_text(std::string_view text) {
   const std::string whole = normalized(text);
   Says out = 0;
   for (std::size_t at = 0; at < whole.size(); ++at) {
-    if ((static_cast<unsigned char>(whole[at]) & 0xC0U) == 0x80) continue;
+    if (is_utf8_continuation(whole[at])) continue;
     for (std::size_t size = std::min(synonyms().longest_value(), whole.size() - at);
          size >= kSeveralCharacters; --size) {
       const Says found = synonyms().value(whole.substr(at, size));

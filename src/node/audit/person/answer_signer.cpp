@@ -257,8 +257,7 @@ Result<OperationOutcome> record_signed_answer(const ApiCall& call, const Hash& i
   Bytes asked = encode(content);
   append(asked, signature.view());  // a new key must record the statement again
   const Salt request = services.keys.keyed_hash("evidence file", asked);
-  TRY(const auto written,
-      api::write_once(services, content, RequestId::from(request.view().first(RequestId::kSize))));
+  TRY(const auto written, api::write_once(services, content, RequestId::from_prefix(request)));
   return written.outcome;
 }
 

@@ -276,8 +276,7 @@ Result<v1::RevokeConsents::Out> revoke_consents(const ApiCall& call,
     Bytes both = to_bytes(request.view());
     append(both, one.terms.id.view());
     const Salt own_id = services.keys.keyed_hash("revocation", both);
-    TRY(write_revocation(call, one.terms.id, evidence,
-                         RequestId::from(own_id.view().first(RequestId::kSize))));
+    TRY(write_revocation(call, one.terms.id, evidence, RequestId::from_prefix(own_id)));
     if (is_shown(one)) out.revoked.push_back(one.terms.id);
   }
   return out;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "contracts/calendar.h"
+#include "core/decimal.h"
 #include "crypto/commitment.h"
 #include "formats/input/table.h"
 #include "node/claims/common/claim_index.h"
@@ -98,11 +99,7 @@ Result<void> check_patient(const ApiCall& call, const RecordId& id,
 }
 
 std::string billed_units(const std::optional<std::uint64_t>& millionths) {
-  if (!millionths) return {};
-  std::string out = fmt::format("{}.{:06}", *millionths / 1'000'000, *millionths % 1'000'000);
-  out.erase(out.find_last_not_of('0') + 1);
-  if (out.back() == '.') out.pop_back();
-  return out;
+  return millionths ? decimal_text(*millionths, 6, Zeros::trimmed) : "";
 }
 
 /// The consents in effect that let this institution read for treatment.

@@ -8,6 +8,7 @@
 #include "contracts/accounts/accounts.h"
 #include "contracts/calendar.h"
 #include "core/clock.h"
+#include "core/decimal.h"
 #include "formats/input/table.h"
 #include "node/claims/accounts/account_agent.h"
 #include "node/claims/accounts/accounts_api.h"
@@ -118,7 +119,7 @@ Result<std::vector<contracts::DecisionRef>> entries_page(const ApiCall& call, co
     const std::size_t dot = after->find('.');
     const auto claim = ClaimId::from_hex_text(after->substr(0, dot));
     const auto number =
-        dot == std::string::npos ? std::nullopt : api::parse_number(after->substr(dot + 1));
+        dot == std::string::npos ? std::nullopt : parse_number(after->substr(dot + 1));
     if (!claim || !number || *number > UINT16_MAX) {
       return api::bad_body("'after' must be 'next' of an answer");
     }

@@ -38,29 +38,16 @@ contracts::BillSupplement read_supplement(const crypto::Secret& plain) {
 }
 
 Result<void> check_against_chain(const Services& services, CaseFile& file) {
-  contracts::ReportOnChain report;
-  report.subject_commitment = file.encounter.subject_commitment;
-  report.record_list = file.encounter.record_list;
-  report.first_month = file.encounter.first_month;
-  report.last_month = file.encounter.last_month;
-  report.care_subject = file.encounter.care_subject;
-  report.insured = file.claim.subject;
   const std::string& number = file.payload.person.value;
-  if (report.insured.audience == services.self) {
+  if (file.claim.subject.audience == services.self) {
     // A hospital could name very many strangers, so each counts against its share of the questions.
     const PersonScope own{.audience = services.self};
     const Person known = services.pseudonyms.known(number, own);
-    if (!known.is_complete && !known.has(report.insured)) {
+    if (!known.is_complete && !known.has(file.claim.subject)) {
       TRY(services.pseudonyms.find_for(file.claim.reporter, number, own));
     }
   }
-  TRY(const bool is_insured, services.pseudonyms.is_of(number, report.insured));
-  if (is_insured) report.insured_derived = report.insured;
-  report.invoices = file.reported;
-  report.kind = file.encounter.kind;
-  report.settlement = file.encounter.settlement.confirmed;
-  file.differences = contracts::compare_report(report, file.payload);
-  return ok();
+  return compare_with_report(services, file);
 }
 
 /// Checks that every item refers to an existing invoice, so that the engine can index them. All
@@ -224,6 +211,23 @@ std::pair<std::string, std::string> explanations(const Services& services, const
     return contracts::explain(file.product, file.payload, decision, language, reason, paid_before);
   };
   return {explain(contracts::Language::zh), explain(contracts::Language::en)};
+}
+
+Result<void> compare_with_report(const Services& services, CaseFile& file) {
+  contracts::ReportOnChain report;
+  report.subject_commitment = file.encounter.subject_commitment;
+  report.record_list = file.encounter.record_list;
+  report.first_month = file.encounter.first_month;
+  report.last_month = file.encounter.last_month;
+  report.care_subject = file.encounter.care_subject;
+  report.insured = file.claim.subject;
+  TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
+  if (is_insured) report.insured_derived = report.insured;
+  report.invoices = file.reported;
+  report.kind = file.encounter.kind;
+  report.settlement = file.encounter.settlement.confirmed;
+  file.differences = contracts::compare_report(report, file.payload);
+  return ok();
 }
 
 std::vector<contracts::CatalogState> published_maps(const Services& services) {

@@ -88,6 +88,9 @@ Result<CaseFile> case_as_decided(const Services& services, const PublicContents&
 /// documents for persons, and any institution may bring 64 of them, of up to 64 MB each.
 inline constexpr std::uint64_t kFactsBytesMax = 4 * 1024 * 1024;
 
+/// Sets `file.differences`: where the bill differs from what its hospital reported on the chain.
+Result<void> compare_with_report(const Services& services, CaseFile& file);
+
 /// Published code maps: the bureau's before those of others, then the newest first.
 std::vector<contracts::CatalogState> published_maps(const Services& services);
 /// Selects the newest code map for a code system of the bill's diagnoses. Only its content

@@ -7,12 +7,6 @@
 namespace baolian::node {
 namespace {
 
-Result<Bytes> sealed_for(const Services& services, const InstitutionId& to, BytesView plain) {
-  const auto vault = vault_key_of(services.members(), to);
-  if (!vault) return fail(Errc::not_found, "the institution has no vault");
-  return crypto::seal(*vault, plain);
-}
-
 template <typename Content>
 Result<Content> unsealed(const Services& services, BytesView sealed) {
   TRY(const crypto::Secret plain, crypto::open_sealed(services.keys.vault_encryption(), sealed));
@@ -30,7 +24,7 @@ Result<Answer> call_sealed(const Services& services, const Call<Request, Reply>&
       (to != services.self && !services.peers.connected().contains(to))) {
     return fail(Errc::busy, "its node is not connected");
   }
-  TRY(Bytes sealed, sealed_for(services, to, question));
+  TRY(Bytes sealed, seal_to_vault(services, to, question));
   const auto reply = services.peers.call(call, to, {{}, {}, height, std::move(sealed)}, timeout_ms);
   if (!reply) return fail(Errc::timed_out, "its node has not answered in time");
   if (reply->sealed.empty()) return refusal_from_text(Errc::rejected, reply->reason);
@@ -47,7 +41,7 @@ void serve_sealed(const Services& services, const Call<Request, Reply>& call,
         const auto sealed = [&]() -> Result<Bytes> {
           TRY(const Question question, unsealed<Question>(services, request.sealed));
           TRY(const auto answered, handler(from, question, request.height));
-          return sealed_for(services, from, encode(answered));
+          return seal_to_vault(services, from, encode(answered));
         }();
         return sealed ? Reply{{}, {}, *sealed, ""} : Reply{{}, {}, {}, reason_text(sealed.error())};
       });

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "node/consortium/administration/answer_members.h"
+#include "node/runtime/api/answer_members.h"
 
 namespace baolian::node {
 

@@ -13,7 +13,7 @@
 #include "core/clock.h"
 #include "core/file.h"
 #include "crypto/hash.h"
-#include "node/consortium/administration/answer_members.h"
+#include "node/runtime/api/answer_members.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {

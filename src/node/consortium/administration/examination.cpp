@@ -7,8 +7,8 @@
 #include <iterator>
 
 #include "core/clock.h"
-#include "node/consortium/administration/answer_members.h"
 #include "node/consortium/administration/attention.h"
+#include "node/runtime/api/answer_members.h"
 #include "node/runtime/base/version.h"
 
 namespace baolian::node {

@@ -13,7 +13,7 @@
 #include "core/clock.h"
 #include "crypto/validator_set.h"
 #include "ledger/json.h"
-#include "node/consortium/administration/answer_members.h"
+#include "node/runtime/api/answer_members.h"
 #include "node/runtime/founding/admission.h"
 
 namespace baolian::node {

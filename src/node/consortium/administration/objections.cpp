@@ -5,8 +5,8 @@
 #include "contracts/membership/membership.h"
 #include "formats/fhir/dates.h"
 #include "ledger/json.h"
-#include "node/consortium/administration/answer_members.h"
 #include "node/consortium/governance/proposal_check.h"
+#include "node/runtime/api/answer_members.h"
 
 namespace baolian::node {
 namespace {

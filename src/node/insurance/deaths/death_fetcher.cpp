@@ -147,7 +147,7 @@ void DeathFetcher::ask_about(const std::map<std::string, PolicyId>& payees) cons
   AskedPayees asked;
   for (const auto& one : payees) asked.payees.push_back({one.first});
   const auto ask_one = [&](const InstitutionId& bureau) -> Result<void> {
-    TRY(Bytes sealed, seal_to_node(services_, bureau, encode(asked)));
+    TRY(Bytes sealed, seal_to_vault(services_, bureau, encode(asked)));
     TRY(DeathsPage page, ask(bureau, {.payees = std::move(sealed)}));
     for (GivenDeath& one : page.deaths) {
       if (payees.contains(one.person)) one.policies.push_back(payees.at(one.person));
@@ -278,7 +278,7 @@ Result<void> DeathFetcher::report(const InstitutionId& bureau,
     TRY(reports.shown, show_policies(services_, part));
     for (const ShownPolicy& one : reports.shown.policies)
       reports.days.push_back(days.at(one.policy));
-    TRY(Bytes sealed, seal_to_node(services_, bureau, encode(reports)));
+    TRY(Bytes sealed, seal_to_vault(services_, bureau, encode(reports)));
     TRY(services_.peers.call(
         kDeathReportsCall, bureau,
         {.height = services_.chain.certified_height(), .sealed = std::move(sealed)}));

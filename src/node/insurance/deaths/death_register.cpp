@@ -211,7 +211,7 @@ Served<DeathsAnswer> DeathRegister::give(const InstitutionId& insurer,
         {entry.person, entry.died_on, entry.entered_at, !entry.member, std::move(policies)});
   }
   if (!is_of_payees && rows->size() == kDeathsOfMessage) page.next = rows->back().key.second;
-  auto sealed = seal_to_node(services_, insurer, encode(page));
+  auto sealed = seal_to_vault(services_, insurer, encode(page));
   if (!sealed) return {};
   return DeathsAnswer{.sealed = *std::move(sealed)};
 }

@@ -295,11 +295,11 @@ Result<v1::PreparedChange> for_officer(const ApiCall& call, const ledger::Operat
                        .institution = services.self,
                        .content_base64 = crypto::base64_encode(operation.content)};
   if (!is_end) {
-    TRY(const Bytes own, seal_to_node(services, services.self, encode(papers)));
+    TRY(const Bytes own, seal_to_vault(services, services.self, encode(papers)));
     part.own_base64 = crypto::base64_encode(own);
   }
   TRY(papers.shown, show_policies(services, ids));
-  TRY(const Bytes sealed, seal_to_node(services, bureaus.front(), encode(papers)));
+  TRY(const Bytes sealed, seal_to_vault(services, bureaus.front(), encode(papers)));
   part.forms_base64 = crypto::base64_encode(sealed);
   v1::PreparedChange out{unwritten_change(choice), std::move(part)};
   out.changed.policies = ids;

@@ -150,11 +150,10 @@ Result<v1::AddNumber::Out> add_number(const ApiCall& call, const v1::AddNumber::
   for (const auto& [id, policy] : policies) {
     TRY(api::EnrolmentRequest enrolment, read_repetition(call, id, policy, added));
     TRY(const ShownPolicies proof, show_policies(services, {id}));
-    TRY(const Bytes sealed, seal_to_node(services, bureaus.front(), encode(proof)));
+    TRY(const Bytes sealed, seal_to_vault(services, bureaus.front(), encode(proof)));
     const Hash name = crypto::hash_in_domain("repeats", {request.view(), id.view()});
     TRY(out.parts.emplace_back(),
-        api::prepare_for_officer(call, RequestId::from(name.view().first(RequestId::kSize)),
-                                 enrolment));
+        api::prepare_for_officer(call, RequestId::from_prefix(name), enrolment));
     out.parts.back().repeated_base64 = crypto::base64_encode(sealed);
   }
   TRY(api::log_action(services, call.member, "policy add-number", policies.front().first.hex(),

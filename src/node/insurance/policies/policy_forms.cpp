@@ -107,12 +107,6 @@ std::vector<InstitutionId> bureaus_for(const Services& services, const PolicyId&
   return out;
 }
 
-Result<Bytes> seal_to_node(const Services& services, const InstitutionId& to, BytesView plain) {
-  const auto key = vault_key_of(services.members(), to);
-  if (!key) return fail(Errc::not_found, institution_name(services.state(), to) + " has no vault");
-  return crypto::seal(*key, plain);
-}
-
 void inform_insured(const Services& services, NotificationOutbox& notices, NoticeKind kind,
                     const PolicyId& id, const std::string& person) {
   const auto policy = contracts::find_policy(services.state(), id);

@@ -50,8 +50,6 @@ std::map<PolicyId, std::string> persons_of_policies(const Services& services,
 
 /// The bureaus that may act; first the one that confirmed the consent of this policy.
 std::vector<InstitutionId> bureaus_for(const Services& services, const PolicyId& policy);
-/// Seals to an institution's node. Returns: Errc::not_found if it has no vault.
-Result<Bytes> seal_to_node(const Services& services, const InstitutionId& to, BytesView plain);
 
 /// Posts a notice about the policy as it stands now, once.
 void inform_insured(const Services& services, NotificationOutbox& notices, NoticeKind kind,

@@ -294,7 +294,7 @@ PremiumCollector::Outcomes PremiumCollector::ask_bureaus(ShownPolicies shown, bo
 Result<std::vector<PremiumOutcome>> PremiumCollector::ask(const InstitutionId& bureau,
                                                           const ShownPolicies& shown) {
   PremiumRequest request{{}, {}, services_.chain.height(), {}};
-  TRY(request.sealed, seal_to_node(services_, bureau, encode(shown)));
+  TRY(request.sealed, seal_to_vault(services_, bureau, encode(shown)));
   TRY(const PremiumReply reply, services_.peers.call(kPremiumCall, bureau, std::move(request)));
   services_.submitter.wait_until(
       [&] { return services_.chain.height() >= reply.height; },

@@ -72,7 +72,8 @@ Served<PremiumReply> PremiumService::serve(const InstitutionId& from, const Prem
     const auto persons = persons_of_policies(services_, from, shown);
     const std::unique_lock lock(mutex_, kAccountsTimeout);
     if (!lock) return fail(Errc::busy, "ask again");
-    return seal_to_node(services_, from, encode(PremiumOutcomes{{}, answer(from, shown, persons)}));
+    return seal_to_vault(services_, from,
+                         encode(PremiumOutcomes{{}, answer(from, shown, persons)}));
   }();
   return PremiumReply{
       {}, {}, services_.chain.height(), sealed_outcomes ? *sealed_outcomes : Bytes()};

@@ -50,8 +50,7 @@ void grow(contracts::ClaimPayload& bill, std::uint64_t factor_ppm) {
     contracts::Item& item = bill.items[i];
     if (item.self_pay) item.self_pay = scaled(*item.self_pay, factor_ppm, kMillion);
     if (!item.amount) continue;
-    const bool is_credit =
-        std::ranges::binary_search(bill.additions.credits, static_cast<std::uint16_t>(i));
+    const bool is_credit = bill.additions.is_credit(i);
     GrownItems& sums = invoices[item.invoice];
     std::uint64_t& before = is_credit ? sums.credited : sums.charged;
     std::uint64_t& after = is_credit ? sums.credited_after : sums.charged_after;

@@ -14,17 +14,9 @@ std::string svg_file(double width, double height, std::string_view elements) {
       width, height, elements);
 }
 
-std::string svg_escaped(std::string_view text) {
-  std::string out;
-  for (const char c : input::printable(text)) {
-    out += c == '<' ? "&lt;" : c == '>' ? "&gt;" : c == '&' ? "&amp;" : std::string(1, c);
-  }
-  return out;
-}
-
 std::string svg_text(double x, double y, std::string_view text, const char* anchor, int size) {
   return fmt::format("<text x='{:.1f}' y='{:.1f}' text-anchor='{}' font-size='{}'>{}</text>\n", x,
-                     y, anchor, size, svg_escaped(text));
+                     y, anchor, size, input::markup_text(text));
 }
 
 std::string svg_grid_line(double x, double y, double width, std::string_view number, bool is_base) {

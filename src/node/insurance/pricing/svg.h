@@ -7,7 +7,6 @@
 namespace baolian::node::pricing {
 
 std::string svg_file(double width, double height, std::string_view elements);
-std::string svg_escaped(std::string_view text);
 std::string svg_text(double x, double y, std::string_view text, const char* anchor = "start",
                      int size = 13);
 /// A horizontal line with its number on the left.

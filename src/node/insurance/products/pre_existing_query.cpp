@@ -34,12 +34,6 @@ bool acts_as(const ledger::StateReader& state, const InstitutionId& id,
          contracts::may_act(contracts::standing_of(state, id));
 }
 
-Result<Bytes> seal_to_vault(const Services& services, const InstitutionId& to, BytesView plain) {
-  const auto vault = vault_key_of(services.members(), to);
-  if (!vault) return fail(Errc::not_found, "the institution has no vault");
-  return crypto::seal(*vault, plain);
-}
-
 Result<contracts::ClaimState> open_claim_of(const ledger::StateReader& state,
                                             const InstitutionId& insurer, const ClaimId& id) {
   const auto claim = contracts::find_claim(state, id);

@@ -8,6 +8,7 @@
 #include "contracts/events.h"
 #include "contracts/policies/life.h"
 #include "contracts/products/figures.h"
+#include "core/decimal.h"
 
 namespace baolian::node {
 namespace {
@@ -266,12 +267,12 @@ class FeedTranslator {
 std::optional<FeedPlace> FeedPlace::parse(std::string_view text) {
   const std::size_t first = text.find('.');
   const std::size_t last = text.rfind('.');
-  const auto block = api::parse_number(text.substr(0, first));
+  const auto block = parse_number(text.substr(0, first));
   if (!block || *block == kEnd) return std::nullopt;
   if (first == std::string_view::npos) return FeedPlace{Height{*block}};
   if (first == last || *block == 0) return std::nullopt;
-  const auto leaf = api::parse_number(text.substr(first + 1, last - first - 1));
-  const auto number = api::parse_number(text.substr(last + 1));
+  const auto leaf = parse_number(text.substr(first + 1, last - first - 1));
+  const auto number = parse_number(text.substr(last + 1));
   if (!leaf || !number) return std::nullopt;
   return FeedPlace{Height{*block}, *leaf, *number};
 }

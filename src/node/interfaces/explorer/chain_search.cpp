@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "contracts/consent/consent.h"
+#include "core/decimal.h"
 #include "node/interfaces/explorer/explorer.h"
 #include "node/persons/pseudonyms/policy_days.h"
 #include "node/runtime/api/api_fields.h"
@@ -173,7 +174,7 @@ Result<v1::SearchChain::Out> search_chain(HashIndex& index, const ApiCall& call,
   ChainSearch search{index, call, call.services.chain, in.from};
   const auto id = from_hex(in.text);
   if (!id || id->size() < kIdBytesMin) {
-    const auto height = api::parse_number(in.text);
+    const auto height = parse_number(in.text);
     if (!height) return api::bad_body("'text' must be a height, or all digits of a hash or id");
     if (*height <= search.chain.certified_height().value) search.out.block = Height{*height};
     return search.out;

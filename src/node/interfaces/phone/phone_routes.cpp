@@ -164,10 +164,8 @@ Result<v1::PreparedForPhone> prepare_request(const ApiCall& call, const PhoneOwn
   const auto& about = in.id;
   // The signature is the evidence. The form is the same each time, so requests fill no disk.
   KeptForms forms;
-  forms.forms.push_back(
-      {{{}, contracts::id_cast<ConsentId>(about), "", ""},
-       call.services.keys.salt_of("own-request",
-                                  RequestId::from(about.view().first(RequestId::kSize)))});
+  forms.forms.push_back({{{}, contracts::id_cast<ConsentId>(about), "", ""},
+                         call.services.keys.salt_of("own-request", RequestId::from_prefix(about))});
   Content content{{}, about, commitment_of(forms.forms.front())};
   TRY(auto subject,
       subject_of_request(call.services, owner, contracts::make_operation(content, RequestId{})));
@@ -228,7 +226,7 @@ Result<v1::SendMyOperation::Out> send_for_owner(const Phones& phones, const ApiC
   // A person must not use up the request ids of members or of the node's programs.
   const Hash own_id =
       crypto::hash_in_domain("step", {as_bytes("person"), owner.key.view(), asked.view()});
-  operation.request_id = RequestId::from(own_id.view().first(RequestId::kSize));
+  operation.request_id = RequestId::from_prefix(own_id);
   call.request_id = asked;
   TRY(call.bind(operation.request_id, api::asked_content(call.http, call.body)));
   operation.kind = static_cast<std::uint16_t>(in.kind);

@@ -2,7 +2,7 @@
 
 #include <arpa/inet.h>
 
-#include <charconv>
+#include "core/decimal.h"
 
 namespace baolian::node {
 
@@ -15,11 +15,9 @@ std::optional<AddressRange> AddressRange::parse(const std::string& text) {
   AddressRange out;
   if (::inet_pton(AF_INET6, address.c_str(), out.bytes_.data()) != 1) return std::nullopt;
   if (slash == std::string::npos) return out;
-  const char* const end = text.data() + text.size();
-  const auto read = std::from_chars(text.data() + slash + 1, end, out.bits_);
-  if (read.ec != std::errc{} || read.ptr != end || out.bits_ > (is_ipv4 ? 32U : 128U))
-    return std::nullopt;
-  if (is_ipv4) out.bits_ += 96;
+  const auto bits = parse_number<std::size_t>(text.substr(slash + 1));
+  if (!bits || *bits > (is_ipv4 ? 32U : 128U)) return std::nullopt;
+  out.bits_ = is_ipv4 ? *bits + 96 : *bits;
   return out;
 }
 

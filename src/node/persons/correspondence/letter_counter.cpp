@@ -128,10 +128,8 @@ Result<LetterFigures> LetterCounter::figures(const InstitutionId& insurer,
 }
 
 Result<crypto::Secret> LetterCounter::exchange(const InstitutionId& insurer, BytesView question) {
-  const auto vault = vault_key_of(services_.members(), insurer);
-  if (!vault) return fail(Errc::not_found, "that insurer has no vault");
   LetterRequest request;
-  TRY(request.sealed, crypto::seal(*vault, question));
+  TRY(request.sealed, seal_to_vault(services_, insurer, question));
   const auto reply = services_.peers.call(kLetterCall, insurer, std::move(request));
   if (!reply) {
     return fail(Errc::timed_out,

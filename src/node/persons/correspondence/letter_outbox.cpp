@@ -125,7 +125,7 @@ RequestId letter_request_id(const InstitutionId& place, const ClaimId& claim, st
   constexpr std::uint64_t kHourMs = 3'600'000;
   const Hash hash = crypto::hash_in_domain("step", {as_bytes("letter"), place.view(), claim.view(),
                                                     encode(number), encode(now.value / kHourMs)});
-  return RequestId::from(hash.view().first(RequestId::kSize));
+  return RequestId::from_prefix(hash);
 }
 
 LetterOutbox::LetterOutbox(const Services& services, const ClaimantIndex& claimants, Config config)

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/assert.h"
+#include "core/text.h"
 
 namespace baolian::node {
 namespace {
@@ -141,8 +142,7 @@ std::string fill_part(std::string_view part, std::string_view institution,
 std::vector<std::size_t> character_starts(std::string_view text) {
   std::vector<std::size_t> out;
   for (std::size_t i = 0; i < text.size(); ++i) {
-    const bool continues = (static_cast<std::uint8_t>(text[i]) & 0xC0U) == 0x80U;
-    if (!continues) out.push_back(i);
+    if (!is_utf8_continuation(text[i])) out.push_back(i);
   }
   return out;
 }

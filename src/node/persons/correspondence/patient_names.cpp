@@ -17,8 +17,7 @@ namespace {
 
 Salt hidden_spelling(const Services& services, std::string_view text) {
   const Hash hash = crypto::digest(as_bytes(text));
-  return services.keys.salt_of("patient-name",
-                               RequestId::from(hash.view().first(RequestId::kSize)));
+  return services.keys.salt_of("patient-name", RequestId::from_prefix(hash));
 }
 
 Salt hidden_name(const Services& services, std::string_view name) {
@@ -48,10 +47,8 @@ std::optional<NamedPatient> patient_on_bill(const Services& services,
 
 void send_name_to(const Services& services, const InstitutionId& insurer, const ClaimId& claim,
                   const contracts::RecordRef& bill, NamedPatient patient) {
-  const auto key = vault_key_of(services.members(), insurer);
-  if (!key) return;
   patient.replaced = {};
-  if (const auto sealed = crypto::seal(*key, encode(patient)))
+  if (const auto sealed = seal_to_vault(services, insurer, encode(patient)))
     services.send(insurer, encode(NameOfBill{{}, claim, bill, *sealed}));
 }
 

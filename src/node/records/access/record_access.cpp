@@ -383,9 +383,8 @@ Result<void> RecordAccess::record_claim(const ClaimId& claim, const std::vector<
 /// Secret, so that no client can use it for another access.
 RequestId RecordAccess::first_reading_id(const ClaimId& claim, const RecordRef& bill) const {
   const Hash both = crypto::hash_in_domain("step", {claim.view(), encode(bill)});
-  const Salt secret =
-      parts_.keys.salt_of("first-reading", RequestId::from(both.view().first(RequestId::kSize)));
-  return RequestId::from(secret.view().first(RequestId::kSize));
+  const Salt secret = parts_.keys.salt_of("first-reading", RequestId::from_prefix(both));
+  return RequestId::from_prefix(secret);
 }
 
 std::optional<ledger::Operation> RecordAccess::first_reading(const ClaimId& claim,

@@ -108,8 +108,7 @@ void add_own_stay(const Services& services, const EncounterId& id) {
 
 Salt key_of_person(const Services& services, const contracts::SubjectId& care) {
   const Hash person = contracts::subject_log_id(care);
-  return services.keys.salt_of("records of person",
-                               RequestId::from(person.view().first(RequestId::kSize)));
+  return services.keys.salt_of("records of person", RequestId::from_prefix(person));
 }
 
 void index_refused_record(const Services& services, const RecordId& id, Changes& changes) {

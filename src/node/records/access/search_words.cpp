@@ -19,7 +19,7 @@ std::string stay_word(std::string_view number) { return "stay " + normalized(num
 
 Salt hidden_word(const Services& services, const std::string& word) {
   const Hash hash = crypto::digest(as_bytes(word));
-  return services.keys.salt_of("search", RequestId::from(hash.view().first(RequestId::kSize)));
+  return services.keys.salt_of("search", RequestId::from_prefix(hash));
 }
 
 void index_word(const Services& services, const std::string& word, const Hash& id) {

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "core/clock.h"
+#include "core/decimal.h"
 #include "crypto/hash.h"
 #include "formats/access_log/log_time.h"
 #include "formats/input/table.h"
@@ -138,7 +139,7 @@ Result<access_log::Log> AccessReports::next_lines(const std::string& path,
   };
   const std::string& last = system.last_number;
   TRY(access_log::Log next, lines_after(last.empty() ? "0" : last));
-  const std::uint64_t number = api::parse_number(last).value_or(0);
+  const std::uint64_t number = parse_number(last).value_or(0);
   if (number == 0 || std::ranges::any_of(next.lines, is_last)) return next;
   TRY(const access_log::Log with_last,
       lines_after(fmt::format("{:0{}}", number - 1, last.starts_with('0') ? last.size() : 1)));

@@ -6,6 +6,7 @@
 
 #include "contracts/facts.h"
 #include "core/clock.h"
+#include "core/decimal.h"
 #include "ledger/evidence/evidence.h"
 #include "ledger/genesis_json.h"
 #include "node/regions/office/daily_limits.h"
@@ -111,7 +112,7 @@ struct Office::State {
 
 std::optional<net::HttpResponse> Office::State::check_header(net::HttpRequest& request) {
   if (!services.config.region_office) return no_office_here();
-  const auto bytes = api::parse_number(
+  const auto bytes = parse_number(
       std::string(net::find_header(request.headers, "content-length").value_or("none")));
   if (!bytes || *bytes > kRequestBytesMax ||
       net::find_header(request.headers, "transfer-encoding")) {

@@ -19,7 +19,7 @@
 #include "contracts/adjudication/explain.h"
 #include "contracts/claims/payload.h"
 #include "contracts/records/operations.h"
-#include "core/clipped.h"
+#include "core/text.h"
 #include "crypto/signing.h"
 #include "net/http_message.h"
 #include "node/claims/hospital/counter/preview.h"

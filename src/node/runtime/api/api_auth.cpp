@@ -1,9 +1,9 @@
 #include "node/runtime/api/api_auth.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
+#include "core/decimal.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
 
@@ -59,11 +59,9 @@ Result<Header> parse_header(std::string_view text) {
   TRY(out.key, PublicKey::from_hex_text(*key));
   TRY(out.nonce, ApiNonce::from_hex_text(*nonce));
   TRY(out.signature, Signature::from_hex_text(*signature));
-  const auto [end, error] =
-      std::from_chars(time->data(), time->data() + time->size(), out.time.value);
-  if (error != std::errc{} || end != time->data() + time->size()) {
-    return refuse("the time in the Authorization header is no number of milliseconds");
-  }
+  const auto ms = parse_number(*time);
+  if (!ms) return refuse("the time in the Authorization header is no number of milliseconds");
+  out.time = TimeMs{*ms};
   return out;
 }
 

@@ -7,6 +7,7 @@
 #include "attestation/person_number.h"
 #include "contracts/codes.h"
 #include "core/bytes.h"
+#include "core/decimal.h"
 #include "core/normalized_text.h"
 #include "crypto/base64.h"
 #include "crypto/hash.h"
@@ -131,13 +132,6 @@ Hash asked_content(const net::HttpRequest& request, const json& body) {
     add_value(hash, name, member.value());
   }
   return hash.finish();
-}
-
-std::optional<std::uint64_t> parse_number(std::string_view digits) {
-  std::uint64_t out = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  if (error != std::errc{} || end != digits.data() + digits.size()) return std::nullopt;
-  return out;
 }
 
 Result<std::uint64_t> query_number(const net::HttpRequest& request, const char* name,

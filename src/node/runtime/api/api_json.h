@@ -31,8 +31,6 @@ std::string shown_name(std::string_view name);
 /// Errc::limit_exceeded.
 Result<json> body_object(const net::HttpRequest& request);
 
-/// nullopt unless the whole text is a decimal number.
-std::optional<std::uint64_t> parse_number(std::string_view digits);
 /// A number from the target's query; `fallback` if it is missing.
 Result<std::uint64_t> query_number(const net::HttpRequest& request, const char* name,
                                    std::uint64_t fallback);

@@ -41,7 +41,7 @@ constexpr Table<TimeOfRequest, Mark> kRequestsByTime{182, "requests_by_time",
 
 Salt keyed_hash_of(const Services& services, std::string_view purpose, const std::string& text) {
   const Hash hash = crypto::digest(as_bytes(text));
-  return services.keys.salt_of(purpose, RequestId::from(hash.view().first(RequestId::kSize)));
+  return services.keys.salt_of(purpose, RequestId::from_prefix(hash));
 }
 
 Salt key_of_request(const Services& services, const RequestId& id) {

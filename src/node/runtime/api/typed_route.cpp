@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/decimal.h"
 #include "net/http_target.h"
 #include "node/runtime/api/api_json.h"
 
@@ -30,7 +31,7 @@ std::string name_in_error(const Input& input) {
 Result<json> value_of_text(const Input& input, const std::string& text) {
   if (input.field.kind == Field::text) return json(text);
   if (input.field.kind == Field::flag) return json(text == "1");
-  const auto number = api::parse_number(text);
+  const auto number = parse_number(text);
   if (!number) return bad_body(name_in_error(input) + " must be a number");
   if (input.rule.max > 0 && *number > input.rule.max) {
     return bad_body(fmt::format("{} must be at most {}", name_in_error(input), input.rule.max));

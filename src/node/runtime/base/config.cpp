@@ -13,6 +13,7 @@
 #include <map>
 
 #include "contracts/records/access_report.h"
+#include "core/decimal.h"
 #include "formats/fhir/fhir.h"
 #include "ledger/files/archive.h"
 #include "net/loopback.h"
@@ -378,13 +379,9 @@ Result<HostPort> parse_host_port(std::string_view text) {
   if (host.empty() || (!bracketed && host.contains(':'))) {
     return fail(Errc::config_invalid, "expected host:port; write an IPv6 address in brackets");
   }
-  const std::string_view digits = text.substr(colon + 1);
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), port);
-  if (error != std::errc{} || end != digits.data() + digits.size()) {
-    return fail(Errc::config_invalid, "the port must be 0 to 65535");
-  }
-  return HostPort{std::string(host), port};
+  const auto port = parse_number<std::uint16_t>(text.substr(colon + 1));
+  if (!port) return fail(Errc::config_invalid, "the port must be 0 to 65535");
+  return HostPort{std::string(host), *port};
 }
 
 Result<Config> parse_config(std::string_view input, const std::string& directory) {

@@ -1,6 +1,6 @@
 #include "node/runtime/base/outlet_member.h"
 
-#include "core/clipped.h"
+#include "core/text.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"

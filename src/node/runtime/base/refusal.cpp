@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/clipped.h"
+#include "core/text.h"
 
 namespace baolian::node {
 namespace {

@@ -8,6 +8,7 @@
 #include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
 #include "crypto/encryption_key.h"
+#include "crypto/sealed_box.h"
 #include "ledger/chain/covering_certificate.h"
 #include "ledger/members.h"
 #include "node/runtime/base/refusal.h"
@@ -73,6 +74,12 @@ std::optional<EncryptionKey> vault_key_of(const ledger::Members& members, const 
   const auto institution = members.institution(id);
   const auto* vault = institution ? program_of_node(*institution, {ledger::Role::vault}) : nullptr;
   return vault != nullptr ? std::optional(vault->encryption_key) : std::nullopt;
+}
+
+Result<Bytes> seal_to_vault(const Services& services, const InstitutionId& to, BytesView plain) {
+  const auto key = vault_key_of(services.members(), to);
+  if (!key) return fail(Errc::not_found, institution_name(services.state(), to) + " has no vault");
+  return crypto::seal(*key, plain);
 }
 
 std::optional<EncryptionKey> escrow_key_of(const ledger::Members& members) {

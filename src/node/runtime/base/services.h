@@ -99,6 +99,8 @@ std::optional<contracts::MemberState> member_by_id(const ledger::StateReader& st
                                                    const MemberId& member);
 /// The key to which records for an institution's vault are sealed; nullopt if it has no vault.
 std::optional<EncryptionKey> vault_key_of(const ledger::Members& members, const InstitutionId& id);
+/// Returns: Errc::not_found if that institution has no vault.
+Result<Bytes> seal_to_vault(const Services& services, const InstitutionId& to, BytesView plain);
 /// The regulator's key to which escrows are sealed. A key of a regulator's node takes precedence
 /// over one of a person. nullopt if no member has the role escrow_reader.
 std::optional<EncryptionKey> escrow_key_of(const ledger::Members& members);

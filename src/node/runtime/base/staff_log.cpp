@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <charconv>
 
-#include "core/clipped.h"
 #include "core/file.h"
+#include "core/text.h"
 
 namespace baolian::node {
 namespace {

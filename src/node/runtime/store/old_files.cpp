@@ -5,9 +5,9 @@
 #include <sys/stat.h>
 
 #include <array>
-#include <charconv>
 #include <filesystem>
 
+#include "core/decimal.h"
 #include "core/file.h"
 #include "formats/fhir/dates.h"
 #include "node/runtime/base/decision_id.h"
@@ -65,9 +65,7 @@ Result<void> known(bool is_known) { return is_known ? ok() : unknown_name(); }
 
 template <typename Number>
 Result<Number> decimal(std::string_view digits) {
-  Number out = 0;
-  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), out);
-  if (read.ec == std::errc() && read.ptr == digits.data() + digits.size()) return out;
+  if (const auto out = parse_number<Number>(digits)) return *out;
   return unknown_name();
 }
 

@@ -323,9 +323,7 @@ inline constexpr Table<std::pair<Salt, RecordId>, Mark> kRecordsOfPersons{61, "r
 /// By custodian: records that were accessed without a known person, and own reversed bills.
 inline constexpr Table<std::pair<InstitutionId, RecordId>, Mark> kUnassignedRecords{
     62, "unassigned_records", TableClass::index};
-/// Only stores of release 0.4 have rows.
-inline constexpr Table<ClaimId, Mark> kOldIrregularClaims{63, "old_irregular_claims",
-                                                          TableClass::index};
+// Stores of release 0.4 have rows in table 63.
 inline constexpr Table<Height, Mark> kRecordsIndexed{60, "records_indexed", TableClass::index};
 /// Claims by a payout and stays by their number (records/access/search_words.h).
 inline constexpr Table<std::pair<Salt, Salt>, Hash> kSearchWords{100, "search_words",

@@ -83,7 +83,7 @@ RequestId step_request_id(std::string_view name, const Hash& of, std::uint32_t a
   const Bytes number = attempt < kByteAttempts ? Bytes{byte} : encode(attempt);
   const Hash hash =
       crypto::hash_in_domain("step", {as_bytes(name), as_bytes("/"), of.view(), BytesView(number)});
-  return RequestId::from(hash.view().first(RequestId::kSize));
+  return RequestId::from_prefix(hash);
 }
 
 TimeMs submit_once(const Services& services, const IdempotentSubmission& step,

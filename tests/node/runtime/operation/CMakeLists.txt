@@ -1,7 +1,7 @@
 # What an administrator needs: health, metrics, log lines, disk space, clocks, own certificates.
 baolian_test(baolian_node_operation_test LABEL unit
   SOURCES change_log_test.cpp disk_guard_test.cpp expiry_test.cpp health_test.cpp key_locks_test.cpp metrics_test.cpp
-          peer_reports_test.cpp pem_identity_test.cpp text_server_test.cpp ../../../ledger/fixture.cpp
+          peer_reports_test.cpp pem_identity_test.cpp ../../../ledger/fixture.cpp
   LINK baolian::node)
 
 # promtool is in Debian's package prometheus.

@@ -9,8 +9,7 @@ namespace {
 
 /// One of 262,144.
 Salt preview_place(const Services& services, const EncounterId& stay) {
-  const Salt hidden =
-      services.keys.salt_of("preview", RequestId::from(stay.view().first(RequestId::kSize)));
+  const Salt hidden = services.keys.salt_of("preview", RequestId::from_prefix(stay));
   Salt out;
   out.bytes[0] = hidden.bytes[0];
   out.bytes[1] = hidden.bytes[1];

@@ -7,6 +7,7 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
+#include "core/decimal.h"
 #include "crypto/hash.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/reported_numbers.h"
@@ -94,8 +95,7 @@ std::string sheet_code_of(const Services& services, const Split& split) {
   if (split.wrong_person_paid_fen) add(*split.wrong_person_paid_fen);
   facts += '\n' + name_of_split(services, split);
   const Hash hash = crypto::digest(as_bytes(facts));
-  const Salt check =
-      services.keys.salt_of("sheet", RequestId::from(hash.view().first(RequestId::kSize)));
+  const Salt check = services.keys.salt_of("sheet", RequestId::from_prefix(hash));
   return facts.substr(0, kStayDigitsOfCode) + '-' + check.hex().substr(0, 8);
 }
 
@@ -154,7 +154,7 @@ Result<v1::ListStays::Out> list_stays(const StayParts& parts, const ApiCall& cal
   const ledger::LogId log{ledger::LogKind::reports_of_institution,
                           contracts::id_cast<Hash>(services.self)};
   const auto limit = std::min<std::size_t>(in.limit, api::kPageMax);
-  const auto after = in.after ? api::parse_number(*in.after) : UINT64_MAX;
+  const auto after = in.after ? parse_number(*in.after) : UINT64_MAX;
   if (!after) return api::bad_body("'after' must be a number");
   const std::uint64_t first = services.chain.first_log_index(log);
   const std::uint64_t end = std::clamp(*after, first, services.chain.log_frontier(log).count);

@@ -187,8 +187,7 @@ std::vector<EarlierReport::Claim> claims_of(const Services& services,
 
 /// The name does not show the bill: it depends on a key of this node.
 Salt copy_name(const Services& services, const Hash& stripped_bill) {
-  return services.keys.salt_of("reported-bill",
-                               RequestId::from(stripped_bill.view().first(RequestId::kSize)));
+  return services.keys.salt_of("reported-bill", RequestId::from_prefix(stripped_bill));
 }
 
 bool is_version(const Services& services, const Hash& stripped, const EncounterId& stay) {
@@ -271,8 +270,7 @@ std::optional<Likeness> likeness_to_inbox(const Services& services, const Encoun
 
 Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
   const Hash hash = crypto::digest(as_bytes(normalized(number) + "\n" + sign));
-  return services.keys.salt_of("further-stay",
-                               RequestId::from(hash.view().first(RequestId::kSize)));
+  return services.keys.salt_of("further-stay", RequestId::from_prefix(hash));
 }
 
 OtherVersion other_version_of(const Services& services, const contracts::ClaimPayload& bill) {

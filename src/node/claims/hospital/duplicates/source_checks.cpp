@@ -50,7 +50,7 @@ std::vector<InvoiceCharges> charges_of(const contracts::ClaimPayload& bill,
                                        const fhir::JsonNode& source) {
   std::vector<InvoiceCharges> out(bill.invoices.size());
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
-    if (std::ranges::binary_search(bill.additions.credits, i)) continue;
+    if (bill.additions.is_credit(i)) continue;
     InvoiceCharges& invoice = out.at(bill.items[i].invoice);
     invoice.items.push_back(&bill.items[i]);
     invoice.sum += bill.items[i].amount.value_or(0);

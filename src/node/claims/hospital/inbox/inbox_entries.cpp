@@ -84,7 +84,7 @@ std::vector<TaskFact> details_of(const contracts::ClaimPayload& bill) {
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const contracts::Item& item = bill.items[i];
     const auto amount = static_cast<std::int64_t>(item.amount.value_or(0));
-    const bool is_credit = std::ranges::binary_search(bill.additions.credits, i);
+    const bool is_credit = bill.additions.is_credit(i);
     sums[fmt::format("{} ({})", item.name.empty() ? item.code : item.name,
                      enum_name(item.catalogue_class))] += is_credit ? -amount : amount;
   }

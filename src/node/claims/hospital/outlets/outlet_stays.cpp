@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/clipped.h"
+#include "core/text.h"
 #include "crypto/hash.h"
 #include "node/runtime/base/outlet_member.h"
 

@@ -65,8 +65,7 @@ std::vector<ComparedItem> compared_items(const ClaimPayload& bill) {
   for (const contracts::Item& one : bill.items) {
     const bool has_invoice = one.invoice < bill.invoices.size();
     out.push_back({&one, has_invoice ? bill.invoices[one.invoice].number : "",
-                   std::ranges::binary_search(bill.additions.credits,
-                                              static_cast<std::uint16_t>(out.size()))});
+                   bill.additions.is_credit(out.size())});
   }
   return out;
 }

@@ -1,5 +1,6 @@
 #include <set>
 
+#include "core/decimal.h"
 #include "crypto/random.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/insurer/desk/desk_routes.h"
@@ -27,7 +28,7 @@ constexpr std::size_t kLettersAtOnce = 50;
 Result<std::optional<LetterKey>> read_letter_cursor(const std::optional<std::string>& after) {
   if (!after) return std::optional<LetterKey>();
   const std::size_t dot = after->find('.');
-  const auto time = api::parse_number(after->substr(0, dot));
+  const auto time = parse_number(after->substr(0, dot));
   if (!time || dot == std::string::npos)
     return api::bad_body("'after' must be the 'next' of the page before");
   TRY(const Hash decision, api::id_from<Hash>(after->substr(dot + 1), "'after'"));

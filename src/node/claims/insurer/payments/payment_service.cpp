@@ -3,9 +3,10 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <charconv>
 
+#include "core/decimal.h"
 #include "core/file.h"
+#include "core/text.h"
 #include "crypto/random.h"
 #include "formats/fhir/person_number.h"
 #include "ledger/json.h"
@@ -21,14 +22,6 @@ constexpr std::string_view kReferenceStart = "EP-";
 constexpr std::uint64_t kDelayMsMax = 86'400'000;
 constexpr ledger::JsonBounds kFileBounds{.bytes_max = 16 * 1024, .depth_max = 4, .values_max = 64};
 using ReferenceBytes = FixedBytes<struct ReferenceTag, 8>;
-
-/// Removes white space at both ends.
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view kSpaces = " \t\r\n";
-  const std::size_t first = text.find_first_not_of(kSpaces);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(kSpaces) - first + 1);
-}
 
 Result<EmbeddedPayment> read_payment(std::string_view text) {
   TRY(const ledger::Json parsed, ledger::parse_json_text(text, kFileBounds));
@@ -192,11 +185,8 @@ PaymentAnswer EmbeddedPaymentService::answer_known(const PaymentInstruction& ins
 std::chrono::milliseconds EmbeddedPaymentService::delay() const {
   const auto file = files::read_file(directory_ + std::string(kDelayFile));
   if (!file) return {};
-  const std::string_view text = trimmed(as_text(*file));
-  std::uint64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  const bool is_number = error == std::errc() && end == text.data() + text.size();
-  return std::chrono::milliseconds(is_number ? std::min(value, kDelayMsMax) : 0);
+  const std::uint64_t ms = parse_number(trimmed(as_text(*file))).value_or(0);
+  return std::chrono::milliseconds(std::min(ms, kDelayMsMax));
 }
 
 PaymentAnswer EmbeddedPaymentService::refusal(std::string reason) const {

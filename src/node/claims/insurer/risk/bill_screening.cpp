@@ -443,8 +443,7 @@ Result<void> BillScreening::sample(const CaseFile& file,
   }
   TRY(const auto rules, services_.risk_rules.current());
   const EncounterId& stay = file.claim.encounter;
-  const Salt lot = services_.keys.salt_of("sample of stays",
-                                          RequestId::from(stay.view().first(RequestId::kSize)));
+  const Salt lot = services_.keys.salt_of("sample of stays", RequestId::from_prefix(stay));
   const std::uint64_t drawn = read_big_endian(lot.view().first(sizeof(std::uint64_t)));
   if (drawn % risk::kMillion >= rules->rules.sample_millionths) return ok();
   const Flags::Locked locked = services_.flags.lock_stay(stay);

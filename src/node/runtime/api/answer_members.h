@@ -14,7 +14,8 @@ inline std::string exact_text_at(const nlohmann::json& object, const char* name)
   return found != object.end() && found->is_string() ? found->get<std::string>() : "";
 }
 
-/// For people: "-" if absent or null, control characters as '?'.
+/// For people: "-" if absent or null, control characters as '?', so that another system's text
+/// stays on its line.
 inline std::string text_at(const nlohmann::json& object, const char* name) {
   const auto found = object.find(name);
   if (found == object.end() || found->is_null()) return "-";
