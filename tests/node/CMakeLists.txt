@@ -12,7 +12,8 @@ baolian_test(baolian_node_parts_test LABEL unit
   ALONE persons/notification_outbox_test.cpp claims/payment_outbox_test.cpp claims/payment_service_test.cpp runtime/submission_queue_test.cpp claims/pending_decisions_test.cpp runtime/readiness_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json spdlog::spdlog)
 baolian_test(baolian_node_settlement_test LABEL unit
-  SOURCES claims/lying_insurer_test.cpp claims/term_facts_test.cpp ../consensus/planted_bug.cpp ../ledger/fixture.cpp
+  SOURCES claims/lying_insurer_test.cpp claims/returns_test.cpp claims/term_facts_test.cpp ../consensus/planted_bug.cpp ../ledger/fixture.cpp
+  ALONE ../contracts/adjudication/bills.cpp
   LINK baolian::node)
 baolian_test(baolian_node_verify_test LABEL unit
   SOURCES audit/access_rows_test.cpp runtime/audit_log_page_test.cpp consortium/reindex_test.cpp verify_fixture.cpp

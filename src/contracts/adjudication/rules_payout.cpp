@@ -32,6 +32,14 @@ std::vector<LeftByDays> covered_amounts(const DecisionInput& input, const Assemb
       out[i].with_cover = covered.sum(i);
     }
   }
+  if (input.engine < 6 || !input.ruling) return out;
+  // An adjuster may count an unclear return for other days, so it does not cap an entered expense.
+  Findings unclear;
+  check_returns(input, bill, unclear);
+  for (const DecisionReason& one : unclear.persons) {
+    const Item& item = *bill.items[one.detail].item;
+    if (!dates.excludes(one.detail)) out[item.invoice].with_cover += item.amount.value_or(0);
+  }
   return out;
 }
 

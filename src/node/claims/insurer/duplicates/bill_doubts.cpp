@@ -119,6 +119,32 @@ std::optional<std::uint64_t> other_result(contracts::DecisionInput input,
   return amount;
 }
 
+/// Engines 4 and 5 deduct a return from the days on which it is dated, whatever a ruling enters.
+std::optional<BillDoubt> capped_by_return(contracts::DecisionInput input,
+                                          const contracts::Ruling& ruling) {
+  input.ruling = ruling;
+  if (input.engine < 4 || ruling.entries.expenses.empty() || !contracts::check_ruling(input))
+    return std::nullopt;
+  const auto expense_in = [&](std::uint16_t engine) {
+    input.engine = engine;
+    std::uint64_t out = 0;
+    for (const auto& one : contracts::expense_lines(contracts::decide(input))) out += one.amount;
+    return out;
+  };
+  const std::uint64_t counted = expense_in(std::max(input.engine, contracts::kReplayingEngine));
+  const std::uint64_t whole = expense_in(contracts::kEngineVersionMax);
+  if (whole <= counted) return std::nullopt;
+  return doubt_with_amount(
+      {"return_of_other_days",
+       "有退费的日期在本保单的保障期内，对应的收费却不在。无论录入多少费用，本次核定都会扣除这笔退"
+       "费，"
+       "另一张保单可能再扣一次。请医院更正账单，把退费日期改为收费日期。少计的费用为 ",
+       "a return is dated within this cover, but its charge is not. This decision deducts it "
+       "whatever is entered, and another policy may deduct it again. Ask the hospital for a "
+       "corrected bill that dates the return like its charge. The expense is too low by "},
+      input.product, whole - counted);
+}
+
 /// The engine takes an amount that the bill lacks as zero. Entered expenses replace the bill.
 std::optional<BillDoubt> missing_amount(const contracts::DecisionInput& input,
                                         const std::vector<contracts::DecisionReason>& doubts) {
@@ -283,6 +309,7 @@ std::vector<BillDoubt> missing_entry_doubts(const contracts::DecisionInput& inpu
         input.product, *other));
     add_expenses(input.product, with_returns.entries.expenses, out.back());
   }
+  if (auto doubt = capped_by_return(input, with_returns)) out.push_back(*std::move(doubt));
   const std::vector<contracts::DecisionReason> doubts = desk::all_doubts(input);
   if (auto doubt = missing_amount(input, doubts)) out.push_back(*std::move(doubt));
   desk::Question classes{desk::Topic::item_class};
