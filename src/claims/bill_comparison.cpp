@@ -96,6 +96,13 @@ bool is_same_period(const BillOutline& a, const BillOutline& b) {
          a.from < a.to && a.has_times;
 }
 
+/// A further invoice of a visit has its start. So may a visit to a second department, and only a
+/// person can tell them apart.
+bool may_be_one_visit(const BillOutline& a, const BillOutline& b) {
+  return a.kind == b.kind && a.from == b.from &&
+         (a.reporter == b.reporter || (a.has_times && b.has_times));
+}
+
 }  // namespace
 
 BillOutline outline_of(const contracts::ClaimPayload& bill, const InstitutionId& reporter,
@@ -155,9 +162,10 @@ std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b) 
   const bool are_inpatient = is_inpatient(a.kind) && is_inpatient(b.kind);
   // A patient can be with two departments at once, pay for both together, and pay each the same.
   const bool has_visit = is_ordinary_visit(a) || is_ordinary_visit(b);
-  if (!has_visit && (are_inpatient ? inpatient_stays_overlap(a, b) : is_same_period(a, b))) {
-    out.push_back(CopySign::overlap);
-  }
+  const auto overlap = has_visit       ? may_be_one_visit
+                       : are_inpatient ? inpatient_stays_overlap
+                                       : is_same_period;
+  if (overlap(a, b)) out.push_back(CopySign::overlap);
   if (std::ranges::find_first_of(a.invoice_numbers, b.invoice_numbers) != a.invoice_numbers.end()) {
     out.push_back(CopySign::invoice_number);
   }

@@ -54,7 +54,7 @@ struct BillSum {
 BillSum sum_of(const contracts::ClaimPayload& bill);
 
 enum class CopySign : std::uint8_t {
-  overlap = 1,       ///< the person cannot have had both stays
+  overlap = 1,       ///< the two may be one stay or visit
   invoice_number,    ///< an invoice of each has the same number
   items_and_time,    ///< the same items at the same time
   items_and_number,  ///< the same items under one stay number of one hospital

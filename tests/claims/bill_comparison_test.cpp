@@ -249,14 +249,14 @@ TEST_CASE("visits and sales may lie beside a stay and beside each other") {
   CHECK(signs(visit, second).empty());
 }
 
-TEST_CASE("two ordinary visits are copies only with one invoice, or equal items and start") {
+TEST_CASE("two ordinary visits may be one if they share an invoice or their start") {
   Bill visit = other(9, at(1, 11), 1);
   visit.kind = ReportKind::special_outpatient;
   visit.invoice = "00000777";
   const auto outline = [](const Bill& bill) {
     ClaimPayload payload = bill.payload();
     payload.context = contracts::BillContext{.is_ordinary_visit = true};
-    return outline_of(payload, {}, kOffsetMinutes);
+    return outline_of(payload, bill.outline().reporter, kOffsetMinutes);
   };
   Bill second = visit;
   second.stay = "MZ-3";
@@ -265,8 +265,19 @@ TEST_CASE("two ordinary visits are copies only with one invoice, or equal items 
   second.invoice = "00000778";
   CHECK(signs_of_copy(outline(visit), outline(second)).empty());
   second.from = visit.from;
-  CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::items_and_time});
+  CHECK(signs_of_copy(outline(visit), outline(second)) ==
+        Signs{CopySign::overlap, CopySign::items_and_time});
+  second.amount += 100;
+  CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::overlap});
+  second.to += 1;
+  second.hospital = 2;
+  CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::overlap});
+  CHECK(signs_of_copy(Bill{}.outline(), outline(second)).empty());
   visit.from = visit.to = second.from = second.to = 0;
+  CHECK(signs_of_copy(outline(visit), outline(second)).empty());
+  second.hospital = 1;
+  CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::overlap});
+  second.from = second.to = at(1, 0);
   CHECK(signs_of_copy(outline(visit), outline(second)).empty());
 }
 
