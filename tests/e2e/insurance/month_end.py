@@ -293,6 +293,11 @@ def missing_fact(scene):
     check((scene.month("2026-04", profile="insurer-1-adjuster")["invoices"], report["invoices"]) == (0, 1), f"a submitted invoice is counted: {report}")
     (found,) = report["products"]
     check((found["pending_fen"], found["amount_unknown"], found["insurers"]) == (1500000, 0, []), f"the highest payout is pending: {found}")
+    invoices = [{"number": "1", "public": "0", "items": [{"name": "drug", "class": "A", "amount": "8000.00"}]}]
+    scene.report_stay("second", bill("ZY-second", PERSONS[UNSETTLED], {"from": "2026-06-01", "to": "2026-06-01", "invoices": invoices}), "in_review", insurer="insurer-1")
+    scene.days.go_to(date(2026, 7, 1))
+    (found,) = scene.month("2026-06", profile="insurer-1-adjuster")["products"]
+    check(found["pending_fen"] == 2300000, f"two waiting claims bear one deductible: {found}")
 
 
 def test(_make, options):

@@ -142,6 +142,12 @@ TEST_CASE("each change of a claim counts in its own month", "[month end]") {
     CHECK(end_of_month(claim, 2).set_off == 80);
     CHECK(sums_at(claim, 3) == Fen{1000, 0, 20, 0, 0});
   }
+  SECTION("a review has no amount until it is decided") {
+    claim.reviews = {on(2, 3)};
+    decide(on(3, 3), 1200, 1200);
+    CHECK(sums_at(claim, 2) == Fen{1000, 0, 0, 0, 1});
+    CHECK(sums_at(claim, 3) == Fen{1000, 200, 0, 0, 0});
+  }
   SECTION("amounts in two open accounts cancel each other, and the claim stays open") {
     decide(on(2, 3), 1300, 1300).account_settled_at = on(4, 1);
     decide(on(3, 3), 1000, 1000).account_settled_at = on(5, 1);
@@ -166,6 +172,30 @@ TEST_CASE("claims without a payable decision", "[month end]") {
   CHECK(sums_at(withdrawn, 2) == Fen{0, 0, 0, 0, 0});
   const ClaimHistory voided{.transfers = {{on(1, 6), 1, 1000}}};
   CHECK(sums_at(voided, 1) == Fen{1000, 0, 0, 1000, 1});
+}
+
+TEST_CASE("waiting claims share the deductible and the tiers of their year", "[month end]") {
+  using namespace contracts;
+  Product terms;
+  terms.total_limit = 80'000'000;
+  terms.groups = {
+      {1, 600'000, DeductibleScope::policy_year, {{600'000, 200'000}, {2'000'000, 800'000}}}};
+  Liability& cover = terms.liabilities.emplace_back();
+  cover.id = cover.group = 1;
+  cover.limit = terms.total_limit;
+  const auto bill = [&](std::uint8_t day) {
+    YearBill out{
+        {}, {.discharged_day = day}, std::make_shared<const Product>(terms), {}, {{2'000'000}}};
+    out.claim.bytes[0] = day;
+    out.decision = pay_expenses(terms, 5, {}, out.invoices, {{0, 1, 2'000'000}}).value();
+    return out;
+  };
+  const YearBill first = bill(4);
+  const YearBill second = bill(23);
+  CHECK(rise_of_year({}, {second, first}, first.claim).value() == 280'000);
+  CHECK(rise_of_year({}, {second, first}, second.claim).value() == 1'600'000);
+  CHECK(rise_of_year({.bills = {second}}, {first}, first.claim).value() == 1'600'000);
+  CHECK(rise_of_year({.bills = {first, second}}, {first}, first.claim).value() == 0);
 }
 
 TEST_CASE("premium is earned by days of cover", "[month end]") {

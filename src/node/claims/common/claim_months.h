@@ -5,6 +5,8 @@
 #include <set>
 
 #include "claims/claim_rows.h"
+#include "contracts/adjudication/decision.h"
+#include "contracts/event_kind.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/store/tables.h"
 
@@ -12,6 +14,21 @@ namespace baolian::node {
 
 using CivilMonth = Number<struct CivilMonthTag>;  ///< since 1970-01
 using WaitNumber = Number<struct WaitNumberTag>;  ///< of a decision in its claim
+
+/// What the replay of the policy year needs of a waiting bill.
+struct AcceptedBill {
+  contracts::BillOrder order{};
+  contracts::Decision decision{};
+  std::vector<contracts::InvoiceBalance> invoices{};
+  contracts::Accumulators stay_expenses{};
+
+  FIELDS(AcceptedBill){
+      FIELD(order, "of the bill in its year"),
+      FIELD(decision, "with the facts and answers that approve most"),
+      FIELD(invoices, at_most(contracts::kInvoicesMax), "as that decision got them"),
+      FIELD(stay_expenses, "what earlier policies counted for this stay"),
+  };
+};
 
 /// Of a decision that passes a claim to an adjuster, or asks for a document.
 struct WaitingAmount {
@@ -22,6 +39,7 @@ struct WaitingAmount {
   std::uint32_t discharged_day = 0;
   std::uint64_t billed = 0;
   std::optional<std::uint64_t> highest{};
+  std::optional<AcceptedBill> accepted{};
 
   FIELDS(WaitingAmount){
       FIELD(at, "by the node's clock, ms"),
@@ -30,6 +48,7 @@ struct WaitingAmount {
       FIELD(discharged_day, "civil day"),
       FIELD(billed, "sum of the invoices, minor units"),
       FIELD(highest, "the most that accepting the bill could approve; none = not computable"),
+      FIELD(accepted, "none without `highest`, and before engine 5"),
   };
 };
 
@@ -47,6 +66,13 @@ Result<std::vector<WaitingAmount>> waiting_amounts(const Services& services, con
                                                    const contracts::ClaimState& claim);
 /// When the versions of the claim's bill were reported, from the second one on.
 std::vector<TimeMs> correction_times(const Services& services, const contracts::ClaimState& claim);
+
+/// When the claim's log had one of these events. A snapshot may have skipped some.
+std::vector<TimeMs> event_times(const Services& services, const ClaimId& id,
+                                std::initializer_list<contracts::EventKind> kinds);
+/// When the person requested reviews.
+std::vector<TimeMs> review_times(const Services& services, const ClaimId& id,
+                                 const contracts::ClaimState& claim);
 
 /// Those in which the claim was filed, corrected or decided, or began to wait.
 std::set<CivilMonth> months_of_claim(const Services& services, const claims::ClaimRows& rows);

@@ -6,7 +6,6 @@
 #include "claims/decision_sums.h"
 #include "crypto/hash.h"
 #include "node/claims/common/standing_decisions.h"
-#include "node/claims/years/bill_terms.h"
 #include "node/claims/years/families.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -27,29 +26,20 @@ Error year_lacks_openings() {
               "of 'baolian node status'");
 }
 
-Result<BillTerms> class_terms_of(const Services& services, const PublicContents& contents,
-                                 const PolicyId& id) {
-  const auto policy = contracts::find_policy(services.state(), id);
-  const auto row =
-      policy ? contracts::find_product(services.state(), policy->product, policy->product_version)
-             : std::nullopt;
-  if (!row) return fail(Errc::not_found, "the policy is not on the chain");
-  TRY(const contracts::Product product, contents.product(row->content));
-  return BillTerms(product, policy->premium_class);
-}
-
-/// Adds the claim's standing decision to the year, if it has one.
+/// Adds the claim's standing decision to the year, if it has one. `number`: another one instead.
 Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& one,
-                           BillTerms& terms, const OpenedYear& before, OpenedYear& out) {
+                           BillTerms& terms, const OpenedYear& before, OpenedYear& out,
+                           std::uint16_t number = 0) {
   const auto payout = contracts::find_payout(services.state(), one.id);
   if (!payout) return ok();
+  if (number == 0) number = payout->number;
   if (const auto known = before.standing.find(one.id);
-      known != before.standing.end() && known->second.number == payout->number) {
+      known != before.standing.end() && known->second.number == number) {
     out.year.bills.push_back(*before.find(one.id));
     out.standing.insert(*known);
     return ok();
   }
-  const auto decided = contracts::find_decision(services.state(), one.id, payout->number);
+  const auto decided = contracts::find_decision(services.state(), one.id, number);
   if (!decided) return year_has_changed();
   TRY(KeptDecision kept, services.openings.find(decided->decision));
   if (!kept.file.settlement) return year_lacks_openings();
@@ -59,7 +49,7 @@ Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& 
   out.year.bills.push_back({one.id, std::move(order), terms.of(decision), std::move(decision),
                             std::move(kept.file.standings),
                             grant ? grant->stay_expenses : Accumulators{}});
-  out.standing[one.id] = {one.claim.policy, payout->number, decided->decided_at,
+  out.standing[one.id] = {one.claim.policy, number, decided->decided_at,
                           *std::move(kept.file.settlement),
                           kept.file.ruling && limits_expense(*kept.file.ruling)};
   return ok();
@@ -217,6 +207,17 @@ Result<void> add_relatives(const Services& services, const PublicContents& conte
 
 }  // namespace
 
+Result<BillTerms> class_terms_of(const Services& services, const PublicContents& contents,
+                                 const PolicyId& id) {
+  const auto policy = contracts::find_policy(services.state(), id);
+  const auto row =
+      policy ? contracts::find_product(services.state(), policy->product, policy->product_version)
+             : std::nullopt;
+  if (!row) return fail(Errc::not_found, "the policy is not on the chain");
+  TRY(const contracts::Product product, contents.product(row->content));
+  return BillTerms(product, policy->premium_class);
+}
+
 const contracts::YearBill* OpenedYear::find(const ClaimId& claim) const {
   const auto found = std::ranges::find(year.bills, claim, &contracts::YearBill::claim);
   return found == year.bills.end() ? nullptr : &*found;
@@ -269,12 +270,12 @@ Result<std::vector<PolicyId>> policies_of_year(const Services& services, const P
 
 Result<std::optional<contracts::YearBill>> open_year_bill(const Services& services,
                                                           const PublicContents& contents,
-                                                          const ClaimId& id) {
+                                                          const ClaimId& id, std::uint16_t number) {
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
   TRY(BillTerms terms, class_terms_of(services, contents, claim->policy));
   OpenedYear out;
-  TRY(add_year_bill(services, {id, *claim}, terms, {}, out));
+  TRY(add_year_bill(services, {id, *claim}, terms, {}, out, number));
   if (out.year.bills.empty()) return std::optional<contracts::YearBill>();
   return std::optional(std::move(out.year.bills.front()));
 }

@@ -4,6 +4,7 @@
 #include "claims/cover_years.h"
 #include "contracts/adjudication/policy_year.h"
 #include "node/claims/common/public_contents.h"
+#include "node/claims/years/bill_terms.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/base/services.h"
 
@@ -47,10 +48,15 @@ struct OpenedYear {
   const contracts::YearBill* find(const ClaimId& claim) const;
 };
 
-/// The standing decision of one claim of this insurer; nullopt if it has no payout.
+Result<BillTerms> class_terms_of(const Services& services, const PublicContents& contents,
+                                 const PolicyId& id);
+
+/// The standing decision of one claim of this insurer, or the one with this number; nullopt if the
+/// claim has no payout.
 Result<std::optional<contracts::YearBill>> open_year_bill(const Services& services,
                                                           const PublicContents& contents,
-                                                          const ClaimId& id);
+                                                          const ClaimId& id,
+                                                          std::uint16_t number = 0);
 
 /// Never a part of a year. Returns: Errc::busy if a decision has just changed it; Errc::not_found
 /// if this node lacks a decision or a product.

@@ -6,6 +6,7 @@
 #include "contracts/products/figures.h"
 #include "node/claims/accounts/account_sums.h"
 #include "node/claims/insurer/payments/stored_orders.h"
+#include "node/claims/years/policy_years.h"
 #include "node/insurance/finance/gathering.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -16,24 +17,11 @@ namespace baolian::node::finance {
 namespace {
 
 /// The state has no time for it. If a snapshot skipped the entry, the filing counts.
-TimeMs withdrawal_time(const ledger::Chain& chain, const ClaimId& id, TimeMs filed_at) {
-  constexpr std::size_t kPage = 1000;
-  const auto ends_claim = [](const ledger::EventMark& event) {
-    using enum contracts::EventKind;
-    const auto kind = static_cast<contracts::EventKind>(event.kind);
-    return kind == claim_withdrawn || kind == claims_withdrawn || kind == discharge_amended;
-  };
-  for (std::uint64_t next = 0;;) {
-    const auto entries = chain.log_entries({ledger::LogKind::claim, as_subject(id)}, TimeMs{},
-                                           TimeMs{UINT64_MAX}, next, kPage);
-    const auto rows = chain.operations_of(entries);
-    for (std::size_t i = 0; i < entries.size(); ++i) {
-      const auto& row = rows[i];
-      if (row && std::ranges::any_of(row->events, ends_claim)) return entries[i].entry.time;
-    }
-    if (entries.size() < kPage) return filed_at;
-    next = entries.back().index + 1;
-  }
+TimeMs withdrawal_time(const Services& services, const ClaimId& id, TimeMs filed_at) {
+  using enum contracts::EventKind;
+  const auto times =
+      event_times(services, id, {claim_withdrawn, claims_withdrawn, discharge_amended});
+  return times.empty() ? filed_at : times.front();
 }
 
 /// Whether the chain says that the decision has moved money by bank before `end`, and the journal
@@ -124,7 +112,9 @@ Result<void> ClaimReader::add_payout(const ClaimId& id, const contracts::ClaimSt
 
 Result<ClaimHistory> ClaimReader::history(const ClaimId& id, const contracts::ClaimState& claim,
                                           Cell cell) {
-  ClaimHistory out{.cell = cell, .corrections = correction_times(services_, claim)};
+  ClaimHistory out{.cell = cell,
+                   .corrections = correction_times(services_, claim),
+                   .reviews = review_times(services_, id, claim)};
   TRY(const std::vector<JournalEntry> entries, journal_of(services_.store, as_subject(id)));
   for (const JournalEntry& one : entries)
     out.transfers.push_back({one.at, one.decision, paid_out(one)});
@@ -134,8 +124,50 @@ Result<ClaimHistory> ClaimReader::history(const ClaimId& id, const contracts::Cl
     TRY(out.waits, waiting_amounts(services_, id, claim));
   }
   if (contracts::is_over(claim.phase))
-    out.withdrawn_at = withdrawal_time(services_.chain, id, claim.filed_at);
+    out.withdrawn_at = withdrawal_time(services_, id, claim.filed_at);
   return out;
+}
+
+Result<std::int64_t> ClaimReader::rise_by(const ClaimId& id, const PolicyId& policy) {
+  TRY(const OpenedYear now, open_policy_year(services_, contents_, policy));
+  contracts::PolicyYear year{.opening = now.year.opening, .family = now.year.family};
+  std::vector<contracts::YearBill> waiting;
+  std::set<ClaimId> ids = {id};
+  TRY(const auto filed, services_.store.keys_of(kClaimsOfPolicies, now.policies));
+  for (const auto& key : filed) ids.insert(key.second);
+  for (const ClaimId& one : ids) {
+    const auto claim = contracts::find_claim(services_.state(), one);
+    if (!claim) continue;
+    TRY(const ClaimHistory past, history(one, *claim, {}));
+    if (!past.payouts.empty() && !past.payouts.back().adds) {
+      TRY(auto bill, open_year_bill(services_, contents_, one, past.payouts.back().number));
+      if (bill) year.bills.push_back(*std::move(bill));
+    }
+    const WaitingAmount* const wait = wait_at(past, end_of(services_, month_));
+    if (wait == nullptr || !wait->accepted) continue;
+    const AcceptedBill& bill = *wait->accepted;
+    TRY(BillTerms terms, class_terms_of(services_, contents_, claim->policy));
+    waiting.push_back({one, bill.order, terms.of(bill.decision), bill.decision, bill.invoices,
+                       bill.stay_expenses});
+  }
+  return rise_of_year(std::move(year), std::move(waiting), id);
+}
+
+Result<Position> ClaimReader::position(const ClaimId& id, const PolicyId& policy,
+                                       ClaimHistory claim) {
+  const TimeMs end = end_of(services_, month_);
+  const WaitingAmount* const wait = wait_at(claim, end);
+  if (wait == nullptr || !wait->accepted) return position_at(claim, end);
+  const Result<std::int64_t> rise = rise_by(id, policy);
+  if (!rise && rise.error().code == Errc::busy) return rise.error();
+  WaitingAmount in_year = *wait;
+  in_year.highest.reset();
+  if (rise) {
+    const std::int64_t granted = position_at(claim, end).granted + *rise;
+    in_year.highest = static_cast<std::uint64_t>(std::max<std::int64_t>(granted, 0));
+  }
+  claim.waits = {std::move(in_year)};
+  return position_at(claim, end);
 }
 
 std::optional<std::int64_t> ClaimReader::countersigned(const ProductId& product) const {

@@ -50,8 +50,9 @@ Result<std::uint64_t> open_invoices(const Services& services, TimeMs end) {
 
 class Closing {
  public:
-  Closing(const Services& services, std::uint32_t month, const MonthSums& before)
-      : services_(services), month_(month), reader_(services, month) {
+  Closing(const Services& services, const PublicContents& contents, std::uint32_t month,
+          const MonthSums& before)
+      : services_(services), month_(month), reader_(services, contents, month) {
     for (const auto& [cell, amounts] : before.cells) cells_[cell] = amounts;
   }
 
@@ -112,7 +113,7 @@ class Closing {
       cell.discharge_month = stay->last_month;
     }
     TRY(const ClaimHistory history, reader_.history(id, *claim, cell));
-    row.position = position_at(history, end);
+    TRY(row.position, reader_.position(id, claim->policy, history));
     row.paid_in_month = row.position.amounts.paid();
     const FiledClaim key{claim->filed_at, id};
     TRY(const auto before, counted(key));
@@ -158,7 +159,7 @@ Result<std::vector<MonthSums>> close_months(const Services& services,
       TRY(premiums, earned_premiums(services, contents, month, last, step));
     }
     const MonthSums& before = out.empty() ? none : out.back();
-    TRY(MonthSums sums, Closing(services, month, before).run(step));
+    TRY(MonthSums sums, Closing(services, contents, month, before).run(step));
     if (stored) {
       sums.premiums = stored->premiums;
       sums.invoices = stored->invoices;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <tuple>
 
 #include "contracts/calendar.h"
 
@@ -50,6 +51,11 @@ void add_transfers(const ClaimHistory& claim, TimeMs end, Amounts& out) {
       out.overpaid += one.amount;  // its decision was voided
     }
   }
+}
+
+std::uint32_t version_at(const ClaimHistory& claim, TimeMs end) {
+  const auto is_before = [end](TimeMs at) { return at < end; };
+  return 1 + static_cast<std::uint32_t>(std::ranges::count_if(claim.corrections, is_before));
 }
 
 Amounts sum_of(const MonthSums& month, const std::function<bool(const Cell&)>& counts) {
@@ -132,6 +138,38 @@ void Amounts::add(const Amounts& other, std::int64_t sign) {
       [&](const auto&... field) { ((this->*field.member += sign * other.*field.member), ...); });
 }
 
+const WaitingAmount* wait_at(const ClaimHistory& claim, TimeMs end) {
+  const WaitingAmount* out = nullptr;
+  if (claim.withdrawn_at.value_or(end) < end) return out;
+  for (const WaitingAmount& one : claim.waits) {
+    const auto ends_it = [&](const Payout& other) {
+      return other.at < end && other.number >= one.number;
+    };
+    if (one.at < end && one.bill_version == version_at(claim, end) &&
+        std::ranges::none_of(claim.payouts, ends_it))
+      out = &one;
+  }
+  return out;
+}
+
+Result<std::int64_t> rise_of_year(contracts::PolicyYear year,
+                                  std::vector<contracts::YearBill> waiting, const ClaimId& claim) {
+  using contracts::YearBill;
+  std::ranges::sort(waiting, {},
+                    [](const YearBill& one) { return std::tie(one.order, one.claim); });
+  const auto accept = [&](const YearBill& bill) {
+    std::erase_if(year.bills, [&](const YearBill& one) { return one.claim == bill.claim; });
+    year.bills.push_back(bill);
+  };
+  const auto own = std::ranges::find(waiting, claim, &YearBill::claim);
+  if (own == waiting.end()) return fail(Errc::busy, "the policy year has just changed");
+  std::for_each(waiting.begin(), own, accept);
+  TRY(const contracts::YearReplay before, contracts::replay(year));
+  accept(*own);
+  TRY(const contracts::YearReplay after, contracts::replay(year));
+  return static_cast<std::int64_t>(after.granted) - static_cast<std::int64_t>(before.granted);
+}
+
 Position position_at(const ClaimHistory& claim, TimeMs end) {
   Position out{.cell = claim.cell};
   const Payout* const last = add_payouts(claim, end, out);
@@ -141,20 +179,16 @@ Position position_at(const ClaimHistory& claim, TimeMs end) {
     out.discharged_day = last->discharged_day;
     out.billed = last->billed;
   }
-  const auto version =
-      1 + std::ranges::count_if(claim.corrections, [end](TimeMs at) { return at < end; });
-  const WaitingAmount* wait = nullptr;
-  for (const WaitingAmount& one : claim.waits) {
-    const bool is_later = last == nullptr || one.number > last->number;
-    if (one.at < end && one.bill_version == version && is_later) wait = &one;
-  }
+  const WaitingAmount* const wait = wait_at(claim, end);
+  const auto is_open_review = [&](TimeMs at) { return last->at < at && at < end; };
   out.waits = claim.withdrawn_at.value_or(end) >= end &&
-              (wait != nullptr || last == nullptr || last->bill_version < version);
-  if (out.waits && wait != nullptr) {
+              (wait != nullptr || last == nullptr || last->bill_version < version_at(claim, end) ||
+               std::ranges::any_of(claim.reviews, is_open_review));
+  if (wait != nullptr) {
     out.discharged_day = wait->discharged_day;
     out.billed = wait->billed;
   }
-  if (out.waits && wait != nullptr && wait->highest) {
+  if (wait != nullptr && wait->highest) {
     const std::int64_t counted = out.amounts.incurred() + out.set_off;
     out.amounts.pending =
         std::max<std::int64_t>(static_cast<std::int64_t>(*wait->highest) - counted, 0);

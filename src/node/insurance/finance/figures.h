@@ -8,6 +8,7 @@
 #include <span>
 
 #include "contracts/adjudication/payout.h"
+#include "contracts/adjudication/policy_year.h"
 #include "node/claims/common/claim_months.h"
 #include "node/claims/common/co_insurers.h"
 #include "node/insurance/finance/finance_api.h"
@@ -72,6 +73,7 @@ struct Transfer {
 struct ClaimHistory {
   Cell cell{};  ///< with the month of discharge that the chain has
   std::vector<TimeMs> corrections{};
+  std::vector<TimeMs> reviews{};  ///< requests
   std::vector<Payout> payouts{};
   std::vector<WaitingAmount> waits{};
   std::vector<Transfer> transfers{};
@@ -93,7 +95,7 @@ struct Position {
   FIELDS(Position){
       FIELD(cell, "what it counts for"),
       FIELD(amounts, "at the month's end"),
-      FIELD(waits, "its bill had no payable decision"),
+      FIELD(waits, "its bill had no payable decision, or was under review"),
       FIELD(is_open, "it belongs in the next month's register"),
       FIELD(decided_at, "of the last payable decision, ms; 0 = none"),
       FIELD(discharged_day, "civil day; 0 = not known"),
@@ -105,6 +107,13 @@ struct Position {
 
 /// By what happened before `end`.
 Position position_at(const ClaimHistory& claim, TimeMs end);
+/// The row with which the claim waits at that time; null if there is none.
+const WaitingAmount* wait_at(const ClaimHistory& claim, TimeMs end);
+
+/// What the year grants more if this claim is accepted after the waiting bills before it. A waiting
+/// bill replaces its claim's standing one. Returns: Errc::busy if `waiting` lacks the claim; the errors of contracts::replay().
+Result<std::int64_t> rise_of_year(contracts::PolicyYear year,
+                                  std::vector<contracts::YearBill> waiting, const ClaimId& claim);
 
 std::uint32_t year_of_day(std::uint32_t day);
 

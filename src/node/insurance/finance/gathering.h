@@ -24,10 +24,14 @@ std::int64_t paid_out(const JournalEntry& entry);
 /// Reads each decision once, for the claim and for the check of the month's sum.
 class ClaimReader {
  public:
-  ClaimReader(const Services& services, std::uint32_t month) : services_(services), month_(month) {}
+  ClaimReader(const Services& services, const PublicContents& contents, std::uint32_t month)
+      : services_(services), contents_(contents), month_(month) {}
 
   /// Without the decisions of later months. Safe for concurrent use.
   Result<ClaimHistory> history(const ClaimId& id, const contracts::ClaimState& claim, Cell cell);
+  /// At the month's end. A waiting claim counts with what it adds to its policy year then, and has
+  /// no amount if that year does not open. Returns: Errc::busy if the year has just changed.
+  Result<Position> position(const ClaimId& id, const PolicyId& policy, ClaimHistory claim);
   /// What the decisions that were countersigned in the month add to the product's payouts.
   /// nullopt: they do not open the chain's commitment.
   std::optional<std::int64_t> countersigned(const ProductId& product) const;
@@ -35,8 +39,10 @@ class ClaimReader {
  private:
   Result<void> add_payout(const ClaimId& id, const contracts::ClaimState& claim,
                           std::uint16_t number, ClaimHistory& out);
+  Result<std::int64_t> rise_by(const ClaimId& id, const PolicyId& policy);
 
   const Services& services_;
+  const PublicContents& contents_;
   const std::uint32_t month_;
   std::mutex mutex_;  ///< of the two maps
   std::map<Commitment, contracts::BalanceOpening> opened_;
