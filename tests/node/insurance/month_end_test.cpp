@@ -235,7 +235,8 @@ TEST_CASE("premium is earned by days of cover", "[month end]") {
 
 /// "reference=amount;" for each line of March, or the error.
 std::string lines_of(std::string_view table, const std::string& columns = "") {
-  const auto read = read_statement(table, "s.csv", {.columns = columns}, kJanuary + 2, 480, 2);
+  const auto read =
+      read_statement(table, "s.csv", {.columns = columns}, kJanuary + 2, 480, "CNY", 2);
   if (!read) return read.error().context;
   std::string out;
   for (const StatementLine& one : read->lines) {
@@ -276,6 +277,9 @@ TEST_CASE("statements as banks write them", "[month end]") {
   refuses("流水号,金额\nA1,5\n", "direction is not known");
   refuses("流水号,金额\nA1,-5\nA2,五\n", "line 3: it is no amount");
   refuses("流水号,金额\n2.02603E+17,-5\n", "has rounded the reference");
+  CHECK(lines_of("流水号,币种,金额\nA1,人民币,-1200.5\nA2,cny,300\n") == both);
+  refuses("流水号,币种,金额\nA1,CNY,-5\nA2,USD,-6\n", "line 3: the currency is not");
+  refuses("Reference,Currency,Amount\nA1,JPY,-5\n", "the currency is not");
   refuses("流水号,金额（万元）\nA1,-5\n", "another unit");
   refuses("流水号,金额,交易状态\nA1,-5,成功\nA2,-6,失败\n", "has a status");
 }

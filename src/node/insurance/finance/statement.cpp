@@ -9,12 +9,13 @@
 #include "core/normalized_text.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/input/table_cells.h"
+#include "formats/input/table_words.h"
 #include "node/insurance/pricing/bill_table.h"
 
 namespace baolian::node::finance {
 namespace {
 
-enum Column : std::uint8_t { reference, debit, credit, amount, direction, day };
+enum Column : std::uint8_t { reference, currency, debit, credit, amount, direction, day };
 constexpr std::size_t kColumns = day + 1;
 
 struct ColumnTitles {
@@ -47,6 +48,9 @@ const std::array<ColumnTitles, kColumns>& column_titles() {
         "TRANSACTIONREFERENCE",
         "TRANSACTIONID",
         "REF"}},
+      {"currency",
+       {"CURRENCY", "CCY", "币种", "币别", "货币", "交易币种", "账户币种", "币种名称", "币种代码",
+        "货币名称", "货币代码", "货币单位", "金额单位"}},
       {"debit",
        {"DEBIT", "DEBITAMOUNT", "借方发生额", "借方金额", "借方", "支出金额", "支出", "转出金额",
         "付款金额", "借方发生额/元", "PAIDOUT"}},
@@ -85,7 +89,7 @@ std::vector<std::size_t> titled(const std::vector<std::string>& heading, std::si
 bool is_statement_heading(const std::vector<std::string>& cells) {
   int known = 0;
   for (std::size_t column = 0; column < kColumns; ++column)
-    known += titled(cells, column).empty() ? 0 : 1;
+    known += column == currency || titled(cells, column).empty() ? 0 : 1;
   return known >= 2;
 }
 
@@ -110,7 +114,8 @@ Result<input::Sheet> open_statement(std::string_view bytes, const std::string& n
 
 class StatementColumns {
  public:
-  StatementColumns(input::Sheet& sheet, unsigned minor_digits) : minor_digits_(minor_digits) {
+  StatementColumns(input::Sheet& sheet, std::string_view own_currency, unsigned minor_digits)
+      : currency_(own_currency), minor_digits_(minor_digits) {
     const auto heading = sheet.heading() ? sheet.heading()->cells : std::vector<std::string>();
     for (std::size_t column = 0; column < kColumns; ++column) {
       std::vector<std::size_t> found = titled(heading, column);
@@ -154,6 +159,13 @@ class StatementColumns {
       }
       if (!is_empty(row.cell(place))) out.references.emplace_back(row.cell(place));
     }
+    for (const std::size_t place : places_[currency]) {
+      if (is_own_currency(normalized(row.cell(place)))) continue;
+      return fail(Errc::bad_argument,
+                  fmt::format("the currency is not that of the books, {}; export only the account "
+                              "in that currency",
+                              currency_));
+    }
     TRY(const std::int64_t paid, money(cell(row, debit)));
     TRY(const std::int64_t received, money(cell(row, credit)));
     TRY(const std::int64_t either, money(cell(row, amount)));
@@ -182,6 +194,12 @@ class StatementColumns {
   static bool is_empty(std::string_view text) { return input::is_any(text, {"", "-", "--", "—"}); }
   bool has_sides() const { return !places_[debit].empty() || !places_[credit].empty(); }
 
+  bool is_own_currency(std::string_view text) const {
+    if (is_empty(text) || text == currency_) return true;
+    return currency_ == "CNY" && !input::names_other_unit(text) &&
+           (input::has_any(text, {"CNY", "RMB", "人民币"}) || input::is_any(text, {"元", "156"}));
+  }
+
   Result<std::int64_t> money(std::string_view text) const {
     const std::string plain = normalized(text);
     if (is_empty(plain)) return 0;
@@ -192,6 +210,7 @@ class StatementColumns {
     return std::llround(*fen * std::pow(10, static_cast<int>(minor_digits_) - 2));
   }
 
+  std::string_view currency_;
   unsigned minor_digits_;
   std::array<std::vector<std::size_t>, kColumns> places_;
 };
@@ -206,9 +225,10 @@ std::vector<std::string_view> statement_meanings() {
 
 Result<Statement> read_statement(std::string_view bytes, const std::string& name,
                                  const input::TableChoices& choices, std::uint32_t month,
-                                 int utc_offset_minutes, unsigned minor_digits) {
+                                 int utc_offset_minutes, std::string_view own_currency,
+                                 unsigned minor_digits) {
   TRY(input::Sheet sheet, open_statement(bytes, name, choices));
-  StatementColumns columns(sheet, minor_digits);
+  StatementColumns columns(sheet, own_currency, minor_digits);
   TRY(columns.check());
   Statement out;
   bool has_payment = false;

@@ -25,7 +25,8 @@ std::vector<std::string_view> statement_meanings();
 /// column; the errors of input::Sheet.
 Result<Statement> read_statement(std::string_view bytes, const std::string& name,
                                  const input::TableChoices& choices, std::uint32_t month,
-                                 int utc_offset_minutes, unsigned minor_digits);
+                                 int utc_offset_minutes, std::string_view own_currency,
+                                 unsigned minor_digits);
 
 struct Booked {
   std::string reference{};  ///< empty if it is lost
