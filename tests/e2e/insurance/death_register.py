@@ -197,6 +197,19 @@ def dead_heirs(one: Insured) -> None:
     one.is_paid()
 
 
+def policy_of_a_stranger(customer: Insured) -> None:
+    net, stranger = customer.net, "999999194001010048"
+
+    def askers(number: str) -> list[str]:
+        return [entry["member"] for entry in net.cli("bureau-compliance", "audit", "staff", "--about", number, "--action", "death question")["entries"]]
+
+    product = net.cli(f"{B}-adjuster", "policy", "show", customer.policies[B])["product"]
+    net.cli(f"{B}-registrar", "policy", "enrol", "--product", product, "--person", stranger, "--from=2026-06-11", "--to=2026-12-31", "--no-attest")
+    net.cli(OFFICER, "death", "import", customer.file(f"身份证号,死亡日期\n{stranger},2026-06-01\n{customer.number},2026-06-01\n"))
+    network.wait_for("the bureau records whom it has told", 90, lambda: askers(stranger) == [net.institution(B)])
+    check(not askers(customer.number), "an insurer's own customer needs no entry")
+
+
 def heir_after_a_changed_bill(corrected: Insured, stranger: Insured) -> None:
     for one in corrected, stranger:
         one.stay(encounter=EXPIRED, first=8)
@@ -309,7 +322,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             products = start_with_products(city)
             scenes = [stay_after_death, death_in_the_stay, bad_lines, bureau_is_away, death_after_the_grant, old_list_after_alive,
                       silent_correction, reversed_bill, stay_after_a_stated_death, heir_of_the_living, dead_heirs, heir_after_a_changed_bill,
-                      heir_dead_by_a_bill, stated_again, bill_lost_in_restore]
+                      policy_of_a_stranger, heir_dead_by_a_bill, stated_again, bill_lost_in_restore]
             casts = [[Insured(city, products) for _ in range(scene.__code__.co_argcount)] for scene in scenes]
             days.go_to(date(2026, 6, 10))
             for scene, cast in zip(scenes, casts):

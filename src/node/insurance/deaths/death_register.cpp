@@ -116,7 +116,20 @@ std::vector<PolicyId> policies_of_entry(const Services& services, const DeathEnt
   return out;
 }
 
+/// An insurer can write a policy for anybody. Only another institution shows that it is a customer.
+bool is_attested_policy(const Services& services, const PolicyId& id) {
+  const auto policy = contracts::find_policy(services.state(), id);
+  return policy && !policy->consent.attested_by.is_zero();
+}
+
 /// The log has the insurer's id in place of a member's.
+Result<void> log_death_question(const Services& services, const InstitutionId& insurer,
+                                const std::set<std::string>& persons) {
+  const StaffEntry look{
+      services.clock(), contracts::id_cast<MemberId>(insurer), "death question", "", "", {}};
+  return services.staff_log.add_looks(look, api::civil_today(services), persons);
+}
+
 Result<std::vector<DeathRow>> deaths_of_payees(const Services& services,
                                                const InstitutionId& insurer, BytesView sealed) {
   if (std::ranges::count(institutions_of_kind(services, ledger::InstitutionKind::insurer),
@@ -126,9 +139,7 @@ Result<std::vector<DeathRow>> deaths_of_payees(const Services& services,
   TRY(const AskedPayees asked, decode<AskedPayees>(plain.view()));
   std::set<std::string> persons;
   for (const AskedPayee& one : asked.payees) persons.insert(one.person);
-  const StaffEntry look{
-      services.clock(), contracts::id_cast<MemberId>(insurer), "death question", "", "", {}};
-  TRY(services.staff_log.add_looks(look, api::civil_today(services), persons));
+  TRY(log_death_question(services, insurer, persons));
   std::vector<DeathRow> out;
   for (const std::string& person : persons) {
     const std::pair key{DeathList::registered, death_key(services, person)};
@@ -204,12 +215,16 @@ Served<DeathsAnswer> DeathRegister::give(const InstitutionId& insurer,
                                              kDeathsOfMessage);
   if (!rows) return {};
   DeathsPage page;
+  std::set<std::string> strangers;
   for (const auto& [key, entry] : *rows) {
     std::vector<PolicyId> policies = policies_of_entry(services_, entry, insurer);
     if (policies.empty() && !is_of_payees) continue;
+    if (std::ranges::none_of(policies, std::bind_front(is_attested_policy, std::cref(services_))))
+      strangers.insert(entry.person);
     page.deaths.push_back(
         {entry.person, entry.died_on, entry.entered_at, !entry.member, std::move(policies)});
   }
+  if (!strangers.empty() && !log_death_question(services_, insurer, strangers)) return {};
   if (!is_of_payees && rows->size() == kDeathsOfMessage) page.next = rows->back().key.second;
   auto sealed = seal_to_vault(services_, insurer, encode(page));
   if (!sealed) return {};
