@@ -42,6 +42,11 @@ std::uint32_t civil_day(TimeMs time, std::int16_t utc_offset_minutes) {
   return day < UINT32_MAX ? static_cast<std::uint32_t>(day) : UINT32_MAX;
 }
 
+TimeMs start_of_day(std::uint32_t day, std::int16_t utc_offset_minutes) {
+  const std::int64_t utc = (std::int64_t{day} * 24 * 60 - utc_offset_minutes) * 60'000;
+  return TimeMs{utc < 0 ? 0 : static_cast<std::uint64_t>(utc)};
+}
+
 std::uint32_t civil_month(std::uint32_t day) {
   // 146,097 days are exactly 400 years. The estimate is off by at most one year.
   std::uint64_t year = 1970 + std::uint64_t{day} * 400 / 146'097;

@@ -59,8 +59,7 @@ Code check_payer(const OperationContext& context, const AccountId& account, Inst
 }  // namespace
 
 TimeMs end_of_month(std::uint16_t month, std::int16_t utc_offset_minutes) {
-  const std::int64_t midnight = std::int64_t{first_day_of_month(month + 1U)} * 86'400'000;
-  return TimeMs{static_cast<std::uint64_t>(midnight - std::int64_t{utc_offset_minutes} * 60'000)};
+  return start_of_day(first_day_of_month(month + 1U), utc_offset_minutes);
 }
 
 std::optional<AccountState> find_account(const ledger::StateReader& state, const AccountId& id) {

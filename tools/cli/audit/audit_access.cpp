@@ -380,6 +380,7 @@ void add_person(CLI::App& group, Context& context) {
   command->callback([options, &context] {
     show(context, ask_about_person(context, *options, "/v1/audit/person"), [&](const json& answer) {
       print_accesses(answer, "no access to data about this person");
+      fmt::print("each ID number has its own lists; ask about every number of the person\n");
       print_reported(answer);
       print_who_asked(answer);
       if (!answer.contains("questions"))

@@ -234,7 +234,7 @@ void add_stay_commands(CLI::App& group, Context& context) {
       ->excludes(number)
       ->excludes("--person", "--person-file");
   list->add_option("--name", options->name,
-                   "the patient's whole name; each hit is a recorded access")
+                   "the patient's whole name; the chain records the access to each hit")
       ->excludes("--person", "--person-file", "--number", "--waiting");
   list->add_option("--code", options->code, "verify a settlement sheet by its code")
       ->excludes("--person", "--person-file", "--number", "--waiting", "--name");

@@ -16,6 +16,19 @@ using nlohmann::json;
 
 namespace {
 
+void print_uncovered(const json& answer) {
+  const std::uint64_t from = number_at(answer, "from_ms");
+  const std::uint64_t to = number_at(answer, "to_ms");
+  const json systems = answer.value("systems", json::array());
+  const auto count = std::ranges::count_if(systems, [&](const json& one) {
+    return (from != 0 && number_at(one, "complete_from_ms") > from) ||
+           (one["state"] == "ended" && (to == 0 || number_at(one, "complete_until_ms") < to));
+  });
+  if (count == 0) return;
+  fmt::print("NOT INCLUDED: the time before the start or after the end of {}\n",
+             counted(static_cast<std::uint64_t>(count), "access log", "access logs"));
+}
+
 /// The logs that end before the period does, the earliest first. A city has hundreds.
 void print_unreported(const json& answer) {
   constexpr std::size_t kNamedMax = 3;
@@ -114,6 +127,7 @@ std::size_t print_reporters(const json& answer) {
     fmt::print("{} only reported by {} ({})\n", count, name, fmt::join(systems[name], "; "));
     systems.erase(name);
   }
+  print_uncovered(answer);
   print_unreported(answer);
   if (const std::uint64_t count = number_at(answer, "hospitals_without_log"); count > 0) {
     fmt::print("NOT INCLUDED: accesses in the own systems of {} without an access log\n",

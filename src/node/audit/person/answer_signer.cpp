@@ -53,6 +53,9 @@ AnswerLine answer_words(const std::string& code) {
       {"looks_at_log_lines",
        {"looks at log lines of an unknown or corrected patient",
         "对患者不明或已更正的日志原文的查看"}},
+      {"other_numbers",
+       {"whatever stands under another ID number of the same person",
+        "同一人其他证件号码下的记录"}},
       {"other_requests",
        {"requests to enrol, to change a policy, key or consent, or to check a bill",
         "投保、变更保单、密钥或授权以及检查账单的请求"}},
@@ -214,6 +217,7 @@ class AnswerStatementWriter {
       out_.gaps.push_back(
           name.empty() ? words : AnswerLine{name + ": " + words.en, name + "：" + words.zh});
     }
+    out_.gaps.push_back(answer_words("other_numbers"));
     if (!only_denials_) out_.gaps.push_back(answer_words("other_requests"));
     const auto add_gap = [&](const char* code, std::uint64_t number) {
       if (number > 0) out_.gaps.push_back(answer_words(code));

@@ -22,11 +22,6 @@
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node::api {
-namespace {
-
-constexpr std::uint64_t kDayMs = 86'400'000;
-
-}  // namespace
 
 InstitutionId audience_of(const ledger::StateReader& state, const InstitutionId& grantee) {
   const auto found = contracts::find_institution(state, grantee);
@@ -34,9 +29,7 @@ InstitutionId audience_of(const ledger::StateReader& state, const InstitutionId&
 }
 
 TimeMs day_start(const Services& services, std::uint32_t day) {
-  const auto utc = static_cast<std::int64_t>(day) * static_cast<std::int64_t>(kDayMs) -
-                   std::int64_t{services.genesis.utc_offset_minutes} * 60'000;
-  return TimeMs{utc < 0 ? 0 : static_cast<std::uint64_t>(utc)};
+  return contracts::start_of_day(day, services.genesis.utc_offset_minutes);
 }
 
 std::uint32_t civil_today(const Services& services) {

@@ -460,7 +460,12 @@ Result<std::vector<crypto::Secret>> RecordAccess::open_claim(const ClaimId& clai
   const bool goes_on = look.value != 0 && look == access_height(claim, reader);
   const TimeMs begun{goes_on ? std::max(now, wall_clock()).value - kNamedLookMs
                              : now.value - std::min(now.value, kOneLookMs)};
-  const TimeMs since = person == nullptr ? TimeMs{} : std::max(consent_end(claim, now), begun);
+  // Auditors ask about days, so each day needs its own entry.
+  const std::int16_t zone = parts_.genesis.utc_offset_minutes;
+  const TimeMs midnight =
+      contracts::start_of_day(contracts::civil_day(std::max(now, wall_clock()), zone), zone);
+  const TimeMs since =
+      person == nullptr ? TimeMs{} : std::max({consent_end(claim, now), begun, midnight});
   // Decisions are numbered from 1, so 0 means that no access may be reused. Each question of an
   // auditor is recorded.
   const bool may_reuse = person == nullptr || !is_overseer(*person);

@@ -14,6 +14,7 @@ export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unread
   lacksPages?: boolean;
   first_index_here?: number;
   reported_more_from_ms?: number;
+  from_ms?: number;
   to_ms?: number | null;
   systems?: System[];
   hospitals_without_log?: number;
@@ -63,11 +64,15 @@ function leftOutTexts(all: LeftOut[]): string[] {
 }
 
 /** The note below the table names the logs. */
-function logGapTexts({ systems = [], hospitals_without_log: without, to_ms: to }: Gapped) {
+function logGapTexts({ systems = [], hospitals_without_log: without, from_ms: from, to_ms: to }: Gapped) {
   const lines = systems.reduce((sum, one) => sum + (one.missing ?? 0) + (one.unassigned ?? 0), 0);
   const behind = systems.filter((one) => one.state !== 'ended' && (!to || one.complete_until_ms < to));
+  const shorter = systems.filter(
+    (one) => (from && one.complete_from_ms > from) || (one.state === 'ended' && (!to || one.complete_until_ms < to)),
+  );
   return [
     without && reportWords.withoutLog(without),
+    shorter.length && reportWords.shorter(shorter.length),
     behind.length && reportWords.behind(behind.length),
     lines && reportWords.lostLines(lines),
   ];

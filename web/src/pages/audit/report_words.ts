@@ -52,6 +52,10 @@ export const reportWords = defineWords({
     `${n} 家医院未上报调阅日志，不含其院内系统中的调阅。`,
     `Accesses in the own systems of ${plural(n, 'hospital')} without an access log.`,
   ],
+  shorter: (n: number) => [
+    `${n} 个院内系统在其日志开始之前或终止之后的调阅。`,
+    `The time before the start or after the end of ${plural(n, 'access log')}.`,
+  ],
   behind: (n: number) => [
     `${n} 个院内系统尚未上报的最近调阅。`,
     `The newest accesses in ${plural(n, 'system')}, which are not reported yet.`,
