@@ -89,6 +89,14 @@ TEST_CASE("national calls: the name is that of the valid settlement", "[national
   CHECK(stay_in(to_utf8(text, "GB18030").value()).patient_name == "郑伟");
 }
 
+TEST_CASE("national calls: a newborn is refused under a parent's number", "[national]") {
+  json file = calls(4);
+  file[3]["output"]["setlinfo"]["brdy"] = "1988-06-15";
+  CHECK(encode(stay_in(file.dump()).payload) == encode(stay_in(calls(4).dump()).payload));
+  file[3]["output"]["setlinfo"]["brdy"] = GENERATE("2026-03-23", "20260323");
+  check_refused(file, "that of a child");
+}
+
 TEST_CASE("national calls: other layouts give the same record", "[national]") {
   const std::string record = stay_in(calls(7).dump()).source_bundle;
   json texts = calls(7).flatten();

@@ -184,6 +184,20 @@ def facts_of_source(net):
     passes(net, example)
 
 
+def names_of_one_number(net):
+    def named(name, number, days):
+        bundle = stay(person, f"NM-{number}", {f"861{number}": 100 + number}, first=(days, "08:00"), last=(days - 1, "10:00"))
+        bundles.resources(bundle, "Patient")[0]["name"] = [{"text": name}]
+        return bundle
+
+    person = new_person()
+    passes(net, named("阿依·示例", 1, 90))
+    passes(net, named("阿依 • 示例", 2, 20))
+    is_stopped(net, named("李样例", 3, 10), "name_differs")
+    insists(net, named("李样例", 4, 7))
+    passes(net, named("李样例", 5, 4))
+
+
 def reissued_invoices(net):
     def with_two(number, yuan, change):
         bundle = stay(new_person(), f"RI-{number}", {f"87{number}1": 700, f"87{number}2": yuan})
@@ -199,6 +213,9 @@ def reissued_invoices(net):
         for claim in old, new:
             del claim["item"][0]["servicedDate"]
 
+    def dated_anew(_, new):
+        new["item"][0]["servicedDate"] = str(TODAY - datetime.timedelta(16))
+
     def of_two_periods(old, new):
         undated(old, new)
         old["billablePeriod"]["end"] = new["billablePeriod"]["start"] = str(TODAY - datetime.timedelta(18))
@@ -207,6 +224,8 @@ def reissued_invoices(net):
         is_stopped(net, with_two(number, yuan, change), "invoices_overlap")
     passes(net, with_two(3, 700, of_two_periods))
     passes(net, with_two(4, 100, lambda *_: None))
+    is_stopped(net, with_two(5, 700, dated_anew), "invoices_overlap")
+    passes(net, with_two(6, 650, dated_anew))
 
 
 def interim_bills(net):
@@ -506,8 +525,9 @@ def enrol_program(net, program):
     net.cli(admin, "member", "enrol", net.profile(program).with_suffix(".request.json"))
 
 
-STORIES = [old_file, facts_of_source, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person,
-           resource_ids, honest_stays, one_file, two_windows, two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
+STORIES = [old_file, facts_of_source, names_of_one_number, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies,
+           wrong_person, resource_ids, honest_stays, one_file, two_windows, two_resident_numbers, large_file, drafts, corrected_draft,
+           drafts_that_nobody_settles, kept_files]
 
 
 def test(make_network, options):

@@ -360,6 +360,16 @@ def benefit_above_bill(net):
     shows(screen(net, "preview", draft_of(bill(net, 11, person_number(2), [("bed", 400, "A")]))), f"0.00 agreed: this policy begins on {tomorrow}")
 
 
+def settle_after_consent(net, full):
+    person = person_number(46)
+    enrol_without_consent(net, "insurer-a", full, person)
+    file = numbered(net, person, "S45", "4501", 700)
+    check(settle(net, file)["consent_missing"], "no insurer gets the bill")
+    consent(net, person, "insurer-a")
+    split = settle(net, file)
+    check(split["complete"] and len(split["payers"]) == 1, f"the answer waits for the new claim: {split}")
+
+
 def earlier_payer_falls_last(net, city, full):
     """It can take its payout back only after the later one has paid more."""
     person = person_number(3)
@@ -601,6 +611,7 @@ def test(make_network, _options):
     late_repeats(net)
     benefit_above_bill(net)
     earlier_payer_falls_last(net, city, full)
+    settle_after_consent(net, full)
     one_number_for_two(net, full)
     two_numbers_for_one(net, full)
     invoice_left_out(net, full)

@@ -148,6 +148,14 @@ def draft(net):
     check("no 2304" in str(net.cli(CLERK, "counter", "settle", stay.file(SETTLED), fine=(1, 2))), "and no report")
 
 
+def draft_before_discharge(net):
+    stay = Stay(net)
+    net.cli(CLERK, "counter", "send", stay.file(SETTLED))
+    stay.send(SETTLED)
+    split = net.cli(CLERK, "counter", "settle", stay.file(SETTLED))
+    check(split["paid_fen"] == 0 and split["receipt_missing"], f"the counter has collected nothing: {split}")
+
+
 def price_limit(net):
     stay = Stay(net)
     stay.calls[1]["output"]["result"][1]["overlmt_amt"] = stay.calls[3]["output"]["setlinfo"]["overlmt_selfpay"] = 4000
@@ -283,12 +291,12 @@ def test(make, options):
             subprocess.run(["tar", "--zstd", "-xmf", archive, "-C", net.root], check=True)
             net.own_programs["hospital-a"] = next(net.root.rglob("baoliand"))
         net.start()
-        net.enrol([settlement_network.person_number(one) for one in range(10, 51)], product=insured_stays.publish(net, "counter-city"))
+        net.enrol([settlement_network.person_number(one) for one in range(10, 52)], product=insured_stays.publish(net, "counter-city"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 8, 20))
         if net.own_programs:
             files_of_a_release(net)
-        for story in (corrections, newest_file_first, other_receipts, cancelled_at_counter, interim_bills, draft, price_limit, every_later_call,
-                      simulation, digital_invoice):
+        for story in (corrections, newest_file_first, other_receipts, cancelled_at_counter, interim_bills, draft, draft_before_discharge,
+                      price_limit, every_later_call, simulation, digital_invoice):
             story(net)
             print(f"{story.__name__}: ok", flush=True)
         reported_files(net, pathlib.Path(options.data) / "reported")

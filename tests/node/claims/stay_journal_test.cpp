@@ -145,6 +145,45 @@ TEST_CASE("leave: without an amount it books only what settle answered", "[journ
   }
 }
 
+TEST_CASE("leave: the answered total passes after an insurer has decided", "[journal]") {
+  JournalStay stay(50'000, true);
+  CHECK(stay.leave({.total = 50'000}) == "booked");
+  stay.correct(55'000);
+  stay.journal.visit.note_answer(MemberId{}, 55'000);
+  stay.credit(9'000);
+  CHECK(stay.leave({.total = 54'000}) == "confirmation_needed");
+  CHECK(stay.leave({.total = 55'000}) == "booked");
+  CHECK(stay.split().due_now_fen == -9'000);
+}
+
+TEST_CASE("leave: it needs the amount if two members were told different ones", "[journal]") {
+  const auto clerk = crypto::random_id<MemberId>();
+  const auto colleague = crypto::random_id<MemberId>();
+  JournalStay stay(50'000, true);
+  CounterVisit& visit = stay.journal.visit;
+  visit.note_answer(clerk, 50'000);
+  SECTION("the same amount") {
+    visit.note_answer(colleague, 50'000);
+    CHECK(stay.leave({.member = clerk}) == "booked");
+  }
+  SECTION("the same member") {
+    stay.credit(20'000);
+    visit.note_answer(clerk, 30'000);
+    CHECK(stay.leave({.member = clerk}) == "booked");
+    CHECK(stay.journal.total() == 30'000);
+  }
+  SECTION("either may have collected") {
+    stay.credit(20'000);
+    visit.note_answer(colleague, 30'000);
+    visit.note_answer(colleague, 30'000);
+    CHECK(stay.leave({.member = clerk}) == "receipt_missing");
+    CHECK(stay.leave({.member = colleague}) == "receipt_missing");
+    CHECK(stay.leave({.member = clerk, .total = 50'000}) == "booked");
+    CHECK(stay.split().due_now_fen == -20'000);
+    CHECK_FALSE(visit.answers_differ);
+  }
+}
+
 TEST_CASE("leave: a wrongly named person has an account", "[journal]") {
   JournalStay stay(50'000, true);
   CHECK(stay.leave({.total = 53'000, .is_above_bill = true}) == "booked");

@@ -102,6 +102,17 @@ TEST_CASE("times count only between the files of one sender", "[node][inbox]") {
   CHECK(newest_among({ahead, sent_at(next, 1, 12)}) == -1);
 }
 
+TEST_CASE("a slow clock outdates no bill that has just been made", "[node][inbox]") {
+  constexpr std::uint64_t kMinute = 60'000;
+  BillStatement first = sent_at(stating("A"), 1, 60 * kMinute);
+  BillStatement second = sent_at(stating("A", "", "other"), 1, 58 * kMinute);
+  first.first_seen = TimeMs{60 * kMinute};
+  second.first_seen = TimeMs{61 * kMinute};
+  CHECK(newest_among({first, second}) == -1);
+  second.first_seen = TimeMs{70 * kMinute};  // a late file
+  CHECK(newest_among({first, second}) == 0);
+}
+
 TEST_CASE("a time passes over no invoice that nobody has cancelled", "[node][inbox]") {
   const BillStatement old = sent_at(stating("A"), 1, 1), next = sent_at(stating("B"), 1, 5);
   CHECK(newest_among({old, next}) == -1);

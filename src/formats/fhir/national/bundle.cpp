@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "contracts/claims/price_limit.h"
+#include "core/decimal.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
@@ -283,6 +284,7 @@ std::string deceased_member(const NationalStay& stay, int zone) {
 Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& options) {
   std::string number;
   std::string name;
+  std::string birth;
   for (const NationalInvoice& invoice : stay.invoices) {
     const auto refuse = [&](const std::string& what) {
       return fail_at(Errc::fhir_no_person, invoice.call->place(), what);
@@ -298,12 +300,16 @@ Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& op
     number = read->number;
     const std::string written = field_of(invoice.settlement, "psn_name");
     if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
+    // The checks of the number need only the year.
+    const std::string year = field_of(invoice.settlement, "brdy").substr(0, 4);
+    if (parse_number(year) >= 1000U && !invoice.is_cancelled)
+      birth = R"(,"birthDate":)" + json_quoted(year);
   }
   const contracts::PersonId person = identifier_of(number, options.person_id_systems);
   return fmt::format(R"({{"resourceType":"Patient","id":"patient",)"
-                     R"("identifier":[{{"system":{},"value":{}}}]{}{}}})",
+                     R"("identifier":[{{"system":{},"value":{}}}]{}{}{}}})",
                      json_quoted(person.system), json_quoted(person.value),
-                     name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]",
+                     name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]", birth,
                      deceased_member(stay, options.utc_offset_minutes));
 }
 

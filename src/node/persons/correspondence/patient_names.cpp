@@ -20,14 +20,18 @@ Salt hidden_spelling(const Services& services, std::string_view text) {
   return services.keys.salt_of("patient-name", RequestId::from_prefix(hash));
 }
 
-Salt hidden_name(const Services& services, std::string_view name) {
+std::string compared_name(std::string_view name) {
   std::string text = normalized(name);
   // Keyboards and encodings have different dots for names such as 阿依·买买提.
   for (const std::string_view dot : {"·", "•", "・", "‧", "."}) {
     for (auto at = text.find(dot); at != std::string::npos; at = text.find(dot))
       text.erase(at, dot.size());
   }
-  return hidden_spelling(services, text);
+  return text;
+}
+
+Salt hidden_name(const Services& services, std::string_view name) {
+  return hidden_spelling(services, compared_name(name));
 }
 
 std::pair<Salt, Salt> key_of_name(const Services& services, std::string_view name,
@@ -120,6 +124,10 @@ std::string correct_patient_name(const Services& services, const EncounterId& st
   return reaches_all ? "the patient's name is corrected"
                      : "the patient's name is changed here, but an insurer is away; send this bill "
                        "again later";
+}
+
+bool is_same_name(std::string_view a, std::string_view b) {
+  return compared_name(a) == compared_name(b);
 }
 
 Result<std::set<EncounterId>> stays_with_name(const Services& services, std::string_view name) {

@@ -68,6 +68,8 @@ bool corrects_name(const Services& services, const contracts::RecordRef& bill,
 std::string correct_patient_name(const Services& services, const EncounterId& stay,
                                  const std::string& person, const RepeatedName& file);
 
+/// Whatever their spaces, dots and case.
+bool is_same_name(std::string_view a, std::string_view b);
 /// This hospital's stays whose newest bill has this name, whatever its spaces and case.
 Result<std::set<EncounterId>> stays_with_name(const Services& services, std::string_view name);
 

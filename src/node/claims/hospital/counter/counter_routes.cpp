@@ -6,6 +6,7 @@
 
 #include "attestation/person_number.h"
 #include "contracts/adjudication/explain_words.h"
+#include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
 #include "node/claims/common/tag_scope.h"
@@ -304,7 +305,11 @@ bool Counter::note_look(const ApiCall& call, const Commitment& bill, bool is_rec
   const TimeMs now = call.services.clock();
   const std::pair key(call.member.member.id, bill);
   const std::lock_guard lock(mutex_);
-  std::erase_if(looks_, [&](const auto& one) { return one.second + kLookMs < now; });
+  // Auditors ask about days, so each day needs its own entry.
+  const std::int16_t zone = call.services.genesis.utc_offset_minutes;
+  const TimeMs midnight = contracts::start_of_day(contracts::civil_day(now, zone), zone);
+  std::erase_if(
+      looks_, [&](const auto& one) { return one.second + kLookMs < now || one.second < midnight; });
   if (is_recorded) looks_.emplace(key, now);
   return looks_.contains(key);
 }
@@ -632,7 +637,7 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
   }
   wait_for_payers(splits_, outcome.encounter, end);
   TRY(const Split split, certified_split(call, outcome.encounter));
-  TRY(note_answered_total(call.services, split));
+  TRY(note_answered_total(call.services, call.member.member.id, split));
   const auto newest = sent ? reported_.report_of(outcome.encounter) : std::nullopt;
   std::string message = outcome.message;
   if (newest && !newest->has_decision && newest->bill != sent) {

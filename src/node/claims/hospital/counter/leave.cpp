@@ -41,6 +41,8 @@ Result<std::optional<std::int64_t>> total_without_amount(const LeaveFacts& facts
       split.share_is_unknown) {
     return ask_for_total("This node does not know what is due for this stay");
   }
+  if (facts.journal.visit.answers_differ)
+    return ask_for_total("A colleague was told another amount for this stay");
   if (const auto most = claims::highest_share(facts.money); most && split.at_counter) {
     return ask_for_total("An insurer must decide again, so the patient's share can rise to " +
                          signed_money(static_cast<std::int64_t>(*most), split.currency) +
@@ -78,6 +80,7 @@ std::optional<Error> doubt_about_total(const LeaveFacts& facts, const LeaveReque
   }
   const std::optional<std::int64_t> due = total_due(facts);
   if (stated.total == journal.total() || stated.total == due ||
+      stated.total == journal.visit.answered_total ||
       (stated.part && settles_one_person(split, stated.total, *stated.part))) {
     return std::nullopt;
   }
@@ -207,14 +210,16 @@ Error colleagues_total(const std::string& author, std::int64_t total, const std:
                   "have, record the true total");
 }
 
-Result<void> note_answered_total(const Services& services, const Split& split) {
+Result<void> note_answered_total(const Services& services, const MemberId& member,
+                                 const Split& split) {
   std::optional<std::int64_t> total;
   if (!split.receipt_missing && (split.at_counter || split.due_now_fen != 0))
     total = split.paid_fen + split.due_now_fen;
   const JournalLock locked = lock_stay_journal(split.stay);
   TRY(StayJournal journal, read_stay_journal(services, split.stay));
-  if (journal.visit.answered_total == total) return ok();
-  journal.visit.answered_total = total;
+  const Bytes before = encode(journal.visit);
+  journal.visit.note_answer(member, total);
+  if (encode(journal.visit) == before) return ok();
   services.store.commit(changes_of_journal(locked, services, journal));
   return ok();
 }

@@ -1,7 +1,8 @@
 /// The rule of `counter leave` (docs/spec/counter.md, When the patient leaves).
 ///
-/// A total passes if it is the amount due or the present balance. Up to the open amount, it also
-/// passes as the stay's first, or with the current tag. Any other needs a person's acceptance.
+/// A total passes if it is the amount due, the one that `settle` answered, or the present
+/// balance. Up to the open amount, it also passes as the stay's first, or with the current tag. Any
+/// other needs a person's acceptance.
 ///
 ///   paid 33,200.00; a correction makes 32,600.00 due
 ///   32,600.00   passes, and books a refund of 600.00
@@ -57,6 +58,7 @@ Result<std::string> author_of_total(const Services& services, const StayJournal&
 Error colleagues_total(const std::string& author, std::int64_t total, const std::string& currency);
 
 /// Keeps the total that `settle` or `reverse` answers, for a `leave` without an amount.
-Result<void> note_answered_total(const Services& services, const Split& split);
+Result<void> note_answered_total(const Services& services, const MemberId& member,
+                                 const Split& split);
 
 }  // namespace baolian::node

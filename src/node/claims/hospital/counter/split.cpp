@@ -291,7 +291,10 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.currency = services.genesis.currency;
   out.total = totals ? bill.total : 0;  // not known without the row
   out.public_funds = out.total - std::min(out.total, bill.open);
-  out.complete = true;
+  // Before the payers, so that a claim that is filed meanwhile is in one of them.
+  const auto waiting = out.reversed ? std::nullopt : unfiled.waiting(reported->record_list);
+  const ClaimFiler::Fileable left = waiting ? filer.find(*waiting) : ClaimFiler::Fileable{};
+  out.complete = left.filings.empty();
   bool is_final = true;
   bool is_earlier_open = false;
   out.share_is_unknown = !is_open_amount_known(services, *reported);
@@ -315,8 +318,6 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     is_earlier_open = is_earlier_open || standing == nullptr || money.is_open(*standing);
   }
   out.complete = out.complete && is_final && !account.needs_next_version();
-  const auto waiting = out.reversed ? std::nullopt : unfiled.waiting(reported->record_list);
-  const ClaimFiler::Fileable left = waiting ? filer.find(*waiting) : ClaimFiler::Fileable{};
   out.consent_missing = left.lacks_consent;
   out.premium_pending = left.awaits_premium;
   out.patient_pays_fen = money.patients_share();

@@ -112,6 +112,14 @@ void StayJournal::book_total(const Booking& booking) {
   ASSERT(credit_balance(entries, JournalAccount::cash) == -booking.receipt.total);
   visit.question = ReceiptQuestion::none;
   visit.answered_total.reset();
+  visit.answers_differ = false;
+}
+
+void CounterVisit::note_answer(const MemberId& member, std::optional<std::int64_t> total) {
+  const bool is_colleague = answered_total && answered_to != member;
+  answers_differ = answers_differ || (is_colleague && total != answered_total);
+  answered_to = is_colleague || !total ? MemberId{} : member;
+  answered_total = total;
 }
 
 Result<StayJournal> read_stay_journal(const Services& services, const EncounterId& stay) {

@@ -31,12 +31,19 @@ struct CounterVisit {
   std::optional<std::int64_t> answered_total = {};
   ReceiptQuestion question = ReceiptQuestion::none;
   std::uint32_t cancellations = 0;
+  MemberId answered_to = {};
+  bool answers_differ = false;
+
+  /// For each answer of `settle` or `reverse`. `total`: none if no money is due.
+  void note_answer(const MemberId& member, std::optional<std::int64_t> total);
 
   FIELDS(CounterVisit){
       FIELD(departure, "none: the patient waits, or never came to the counter"),
       FIELD(answered_total, "what `settle` last said that the patient pays in all, minor units"),
       FIELD(question, "for a clerk"),
       FIELD(cancellations, "calls 2305 that have arrived"),
+      FIELD(answered_to, "who got `answered_total`; zeros: several members"),
+      FIELD(answers_differ, "since the last entry, another member has got another total"),
   };
 };
 inline constexpr Table<EncounterId, CounterVisit> kCounterVisits{106, "counter_visits",

@@ -11,6 +11,7 @@
 #include "node/claims/hospital/duplicates/source_checks.h"
 #include "node/claims/hospital/inbox/earlier_versions.h"
 #include "node/claims/hospital/outlets/outlet_stays.h"
+#include "node/persons/correspondence/patient_names.h"
 
 namespace baolian::node {
 namespace {
@@ -80,6 +81,26 @@ BillFault overlap_fault(const std::string& a, const std::string& b) {
           "票据 " + a + " 与 " + b + " 的明细可能重复；如系重开票据，请只发送有效的一张"};
 }
 
+/// Whether the person's stays of the last two years have names, and none has this bill's.
+bool has_other_name(const Services& services, const ReportedStays& reported,
+                    const fhir::Discharge& discharge) {
+  constexpr std::uint32_t kDaysCompared = 731;
+  const contracts::ClaimPayload& bill = discharge.payload;
+  if (discharge.patient_name.empty() || bill.invoices.empty()) return false;
+  StayFacts asked = outline_of(services, bill, discharge.numbered_by_id);
+  asked.admitted_day -= std::min(asked.admitted_day, kDaysCompared);
+  bool has_names = false;
+  for (const EncounterId& id : reported.stays_of_person(asked)) {
+    const auto stay = contracts::find_encounter(services.state(), id);
+    if (!stay || stay->invoices.empty()) continue;
+    const std::string name =
+        name_on_bill(services, {stay->payload.record, stay->payload.version}, bill.person.value);
+    if (is_same_name(name, discharge.patient_name)) return false;
+    has_names = has_names || !name.empty();
+  }
+  return has_names;
+}
+
 /// What suggests that the bill is not meant to replace the reported one.
 Result<std::vector<BillFault>> correction_faults(const Services& services,
                                                  const fhir::Discharge& discharge,
@@ -128,6 +149,11 @@ Result<std::vector<BillFault>> own_faults(const Services& services, const Report
              other && !discharge.is_numbered_by_id) {
     out.push_back({"number_of_other_person", wrong_person_advice(*other),
                    "他人在同一期间已使用该住院号；如系身份录入错误，请先按“身份有误”将该账单冲红"});
+  }
+  if (!place.earlier && has_other_name(services, reported, discharge)) {
+    out.push_back({"name_differs",
+                   "earlier bills with this ID number have another name; check the identity",
+                   "该证件号码的既往账单使用的是其他姓名；请核实患者身份"});
   }
   TRY(const auto reversed, reversed_invoice(services, reported, place, discharge));
   if (reversed) {

@@ -286,7 +286,14 @@ Result<void> DischargeReporter::state_money(const EncounterId& stay, const BillT
                                             const fhir::Discharge& discharge, const Source& source,
                                             std::string& note) const {
   if (source.repeats) return ok();
-  const MoneyMessage money = money_message(source.id, source.request, source.counter, discharge);
+  MoneyMessage money = money_message(source.id, source.request, source.counter, discharge);
+  if (!money.is_of_counter && !discharge.calls.empty() && !source.request.drafted) {
+    // A draft says that the counter collects the patient's share.
+    TRY(const StayInbox inbox, stay_inbox(services_, stay));
+    money.is_of_counter = std::ranges::any_of(inbox.entries, [&](const InboxEntry& one) {
+      return one.kind == EntryKind::draft && one.takes_part() && one.says.bill != inbox.reported;
+    });
+  }
   const auto checked =
       source.is_attended ? check_stated_money(services_, stay, totals, money) : ok();
   if (!checked) {

@@ -73,11 +73,12 @@ std::vector<InvoiceCharges> charges_of(const contracts::ClaimPayload& bill,
 }
 
 /// What two invoices both charge for items with the same key and day. An empty key matches none.
-std::uint64_t charged_by_both(const InvoiceCharges& a, const InvoiceCharges& b, auto key_of) {
+std::uint64_t charged_by_both(const InvoiceCharges& a, const InvoiceCharges& b, bool by_day,
+                              auto key_of) {
   std::map<std::pair<std::string, std::uint32_t>, std::array<std::uint64_t, 2>> sums;
   for (const std::size_t side : {0U, 1U}) {
     for (const contracts::Item* one : (side == 0 ? a : b).items) {
-      const std::uint32_t day = a.has_days && b.has_days ? one->day.value_or(0) : 0;
+      const std::uint32_t day = by_day ? one->day.value_or(0) : 0;
       sums[{key_of(*one), day}].at(side) += one->amount.value_or(0);
     }
   }
@@ -88,17 +89,18 @@ std::uint64_t charged_by_both(const InvoiceCharges& a, const InvoiceCharges& b, 
 
 /// An invoice is issued again to correct some of its codes, names, classes or amounts, so each of
 /// these counts alone. A small invoice that only adds to a large one must agree in two of them.
-bool bill_same_items(const InvoiceCharges& a, const InvoiceCharges& b) {
+bool bill_same_items(const InvoiceCharges& a, const InvoiceCharges& b, bool by_day) {
   const auto by_text = [&](std::string contracts::Item::*text) {
-    return charged_by_both(a, b, [text](const contracts::Item& one) {
+    return charged_by_both(a, b, by_day, [text](const contracts::Item& one) {
       const std::string key = normalized(one.*text);
       return key.empty() ? key : key + std::string(enum_name(one.catalogue_class));
     });
   };
   const std::uint64_t by_item =
       std::max(by_text(&contracts::Item::code), by_text(&contracts::Item::name));
-  const std::uint64_t by_amount = charged_by_both(
-      a, b, [](const contracts::Item& one) { return std::to_string(one.amount.value_or(0)); });
+  const std::uint64_t by_amount = charged_by_both(a, b, by_day, [](const contracts::Item& one) {
+    return std::to_string(one.amount.value_or(0));
+  });
   return std::max(by_item, by_amount) > std::max(a.sum, b.sum) / 2 ||
          std::min(by_item, by_amount) > std::min(a.sum, b.sum) / 2;
 }
@@ -112,9 +114,11 @@ std::optional<std::pair<std::string, std::string>> find_overlap(const contracts:
     for (std::size_t k = i + 1; k < all.size(); ++k) {
       // An outpatient can get the same treatment at each visit.
       const bool may_share_days =
-          (all[i].has_days && all[k].has_days) ||
-          (is_inpatient && !all[i].ends_before(all[k]) && !all[k].ends_before(all[i]));
-      if (may_share_days && bill_same_items(all[i], all[k]))
+          is_inpatient && !all[i].ends_before(all[k]) && !all[k].ends_before(all[i]);
+      // An invoice that is issued again can also have new days for its items.
+      const bool by_day =
+          all[i].has_days && all[k].has_days && !(may_share_days && all[i].sum == all[k].sum);
+      if ((by_day || may_share_days) && bill_same_items(all[i], all[k], by_day))
         return std::pair(bill.invoices[i].number, bill.invoices[k].number);
     }
   }

@@ -10,6 +10,8 @@ namespace {
 
 /// An interim bill may run to the end of the day on which the patient leaves.
 constexpr std::uint64_t kLastInterimDayMs = 24 * 3'600'000ULL;
+/// By how much the clocks of a sender's servers may be slow.
+constexpr std::uint64_t kSlowClockMs = 5 * 60'000;
 
 /// What all statements of a stay say together.
 struct StatedTogether {
@@ -131,6 +133,9 @@ bool follows_by_time(const BillStatement& x, const BillStatement& y, const State
     return false;
   }
   const TimeMs before = all.updated.at({y.version, y.sender});
+  // A bill that comes later, and soon after its own time, may be a correction with a slow clock.
+  const TimeMs arrived = all.first_seen.at(y.version);
+  if (arrived > all.first_seen.at(x.version) && arrived < before + kSlowClockMs) return false;
   return before != TimeMs{} &&
          x.updated_by > std::max(before, all.lapsed_time.at({x.version, x.sender}));
 }
