@@ -87,9 +87,6 @@ Bytes record(const RecordId& id) { return make("record", {id.view()}); }
 Bytes record_version(const RecordRef& record) {
   return make("record_version", {record.record.view(), big_endian(record.version, 4)});
 }
-Bytes holders(const RecordRef& record) {
-  return make("holder", {record.record.view(), big_endian(record.version, 4)});
-}
 Bytes holder(const RecordRef& record, const InstitutionId& institution) {
   return make("holder", {record.record.view(), big_endian(record.version, 4), institution.view()});
 }

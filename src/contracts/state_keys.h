@@ -165,8 +165,6 @@ Bytes person_key_used(const PublicKey& key);
 Bytes record(const RecordId& id);
 Bytes record_version(const RecordRef& record);
 Bytes holder(const RecordRef& record, const InstitutionId& institution);
-/// Prefix of all holders of a record version.
-Bytes holders(const RecordRef& record);
 /// Prefix of the holders of all versions.
 Bytes holders_of_record(const RecordId& record);
 Bytes erasure(const RecordId& record, const InstitutionId& institution);

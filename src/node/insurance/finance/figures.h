@@ -30,7 +30,7 @@ struct Amounts {
       FIELD(by_bank, "paid by the journal, minor units"),
       FIELD(by_account, "paid by settled accounts"),
       FIELD(payable, "decided and not paid"),
-      FIELD(pending, "the most that waiting claims can add"),
+      FIELD(pending, "what accepting the waiting claims would add"),
       FIELD(overpaid, "what persons owe"),
       FIELD(unknown, "waiting claims without an amount"),
   };

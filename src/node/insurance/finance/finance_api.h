@@ -13,7 +13,7 @@ RECORD(FinanceSums,
     (std::int64_t, accounts_in_month_fen, "of that, by settled accounts with hospitals"),
     (std::int64_t, paid_fen, "until the month's end"),
     (std::int64_t, payable_fen, "decided and not paid; a charge to a hospital is negative"),
-    (std::int64_t, pending_fen, "the most that waiting claims can add"),
+    (std::int64_t, pending_fen, "what accepting the waiting claims would add"),
     (std::int64_t, overpaid_fen, "the part of paid and payable that persons owe"));
 
 RECORD(InsurerPart,
