@@ -106,7 +106,7 @@ def write_network(rounds, out):
     known |= leave_work_open(city, dict(zip(open_work.YUAN, policies)))
     known["ended_ms"] = int((time.time() + rounds.days.clock.shift_s) * 1000)
     evaluators.stop(city.net, *city.net.processes)
-    make_release.pack(city.net, "pbft", out, known, ("payment_program",), INSURER)
+    make_release.pack(city.net, "pbft", out, known, ("payment_program",))
 
 
 def main():

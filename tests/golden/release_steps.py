@@ -2,10 +2,9 @@
 
 import datetime
 import json
-import os
-import sys
 
 from claims import accounts
+from support import adapters
 from support import evaluators
 from support import insured_stays
 from support import log_senders
@@ -26,7 +25,7 @@ def person(number, born=1950):
     return first + "0123456789X"[rest]
 
 
-# Persons of the shared product. The chain opens a month's sum only with ten payouts.
+# Persons of the shared product. The chain opens a month's sum only with ten payouts, so the steps of the other files use it too.
 PATIENTS = [person(number) for number in range(20, 30)]
 STUDENT, CHILD, GUARDIAN = person(30, 2005), person(31, 2021), person(32)
 STARTER, OVERPAID, DEAD, HEIR, REVOKER = (person(number) for number in range(33, 38))
@@ -63,10 +62,10 @@ def with_terms(terms, **more):
 
 def configure(net):
     """Returns the names of the settings, which have paths of this machine."""
-    programs = {f"{name}_program": json.dumps([sys.executable, str(bundles.EXAMPLES / "ports" / f"{name}.py"), str(net.root / f"{name}.csv")])
-                for name in ("settlement", "history")}
-    net.configure("bureau", **programs)
-    return tuple(programs)
+    for name in ("settlement", "history"):
+        adapters.use(net, "bureau", f"{name}_program", f"{name}.py", net.root / f"{name}.csv")
+    adapters.keep_accounts(net)
+    return ("settlement_program", "history_program", "premium_program")
 
 
 def claims_of_every_state(net):
@@ -80,7 +79,7 @@ def claims_of_every_state(net):
     check(signed["outcome"] == "another_person_must_sign", f"one of two adjusters signed: {signed}")
     paid = wait(net, report(net, 3, person(3), evaluators.BILL), "paid", "closed")
     doubled = wait(net, report(net, 3, person(3), evaluators.BILL, "hospital-b"), "in_review")
-    net.cli("hospital-b-registrar", "claim", "withdraw", doubled, "--reference", "R-1")
+    net.cli(OFFICER, "claim", "withdraw", doubled, "--reference", "R-1")
     net.cli(CLERK, "claim", "request-review", paid, "--reference", "R-2")
     policy = net.cli(ADJUSTER, "policy", "enrol", "--product", full, "--person", person(5), *bundles.cover())["policies"][0]
     net.cli(ADJUSTER, "policy", "manual-review", policy, "--reason", "重复投保")
@@ -133,6 +132,7 @@ def shared_product(net):
 
 def by_officer(net, *arguments):
     file = net.root / f"{arguments[0]}.json"
+    file.unlink(missing_ok=True)
     net.cli(REGISTRAR, "policy", *arguments, "--output", file)
     net.cli(OFFICER, "policy", "approve", file)
     net.cli(REGISTRAR, "policy", "send", file)
@@ -156,8 +156,7 @@ def policies(net, product):
 def premiums(net, product):
     """Returns policies whose premium is debited, returned, received in cash, refused, and waits for a consent."""
     persons = debited, returned, received, _, waiting = [person(number) for number in range(40, 45)]
-    folder = net.data("bureau") / "personal-accounts"
-    folder.mkdir(exist_ok=True)
+    folder = net.root / "personal-accounts"
     (folder / "balances.csv").write_text("holder,balance\n" + "".join(f"{one},500\n" for one in persons))
     (folder / "relatives.csv").write_text("holder,person,relation,product,year,agreed\n" + "".join(
         f"{one},{one},,{product},{bundles.today().year},100.00\n" for one in (debited, returned, waiting)))
@@ -169,6 +168,12 @@ def premiums(net, product):
     net.cli(REGISTRAR, "policy", "received", write(net, "paid.txt", received))
     wait_for_policy(net, out[1], state="refunded")
     return out
+
+
+def open_debit(net, product):
+    """The bureau's adapter gives no answer without its table."""
+    (net.root / "personal-accounts" / "balances.csv").unlink()
+    enrol(net, product, [person(45)], premium_source="own_account", **{"from": day(20)})
 
 
 def products_of_second_insurer(net):
@@ -190,8 +195,8 @@ def injury(amount):
 def two_insurers(net):
     """The second one pays 90 % of the rest above 100.00, and 50.00 a day. Returns the last bill."""
     accounts.post(net, CLERK, "/v1/counter/preview", injury("12000.00"))
-    for amount, second in (("12000.00", 181_000), ("11500.00", 136_000)):
-        accounts.settle(net, injury(amount))
+    for version, (amount, second) in enumerate((("12000.00", 181_000), ("11500.00", 136_000))):
+        accounts.settle(net, injury(amount), corrects=version)
         payers = net.cli(CLERK, "counter", "show", "ZY-INJURY")["payers"]
         check([(one["pays_fen"], one["benefit_fen"]) for one in payers] == [(1_000_000, 0), (second, 10_000)], f"{amount}: {payers}")
     net.cli(CLERK, "counter", "print", "ZY-INJURY")
@@ -210,14 +215,9 @@ def confirmed_by_bureau(net):
 def money_back(net):
     """The bank has paid too much, and the person returns a part of it."""
     claim = wait(net, report(net, 34, OVERPAID, [("surgery", 900.0, "A")]), "paid", "closed")
-    accounts.post(net, CLERK, "/v1/counter/settle?refund=0", bundles.stay(34, OVERPAID, [("surgery", 600.0, "A")]))
+    accounts.post(net, CLERK, "/v1/counter/settle?refund=0&bill_version=1", bundles.stay(34, OVERPAID, [("surgery", 600.0, "A")]))
     wait_for("the money is kept", 90, lambda: "overpayment" in [one["case"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]], every=0.5)
     net.cli(ADJUSTER, "claim", "money-back", claim, "--amount", "100.00", "--reference", "B-1")
-
-
-def stays_of_a_month(net):
-    for number, one in enumerate(PATIENTS, 20):
-        accounts.settle(net, accounts.bill_of(number, one, 100.0 + number))
 
 
 def end_of_month(net, product, month):
@@ -226,22 +226,3 @@ def end_of_month(net, product, month):
     figures = net.cli(CLERK, "product", "statistics", product)
     check(figures["counties"] and not figures["not_reported"], f"the persons are reported: {figures}")
     accounts.confirm(net, CLERK, "insurer-a", month)
-
-
-def undelivered_notices(net, product):
-    """Where the folder of notices cannot be written, they wait: those of an enrolment and that of a filed claim.
-    Returns the function that mends the folders."""
-    folders = [net.data(node) / "notices" for node in ("bureau", "hospital-a")]
-    for folder in folders:
-        folder.rename(folder.with_name("notices.away"))
-        folder.write_text("in the way", encoding="utf-8")
-    insured_stays.insure(net, person(10), product)
-    wait(net, report(net, 10, person(10), [("surgery", 800.0, "A")]), "closed")
-    wait_for("notices wait", 30, lambda: os.listdir(net.data("bureau") / "enrolled"))
-
-    def mend():
-        for folder in folders:
-            folder.unlink()
-            folder.with_name("notices.away").rename(folder)
-
-    return mend

@@ -1,5 +1,5 @@
-"""What protocol version 4 adds to the steps of release_steps.py. Most steps return the questions whose answers must stay.
-Bills are those of hospital B, so the accounts of hospital A have the same sums as in version 3."""
+"""Recomputed years, erasures, risk flags and other steps that came with protocol version 4. Most return the questions whose answers
+must stay. Bills are those of hospital B, so the accounts of hospital A have the sums that stored_work.py expects."""
 
 import json
 from typing import Any
@@ -9,7 +9,7 @@ import release_steps as steps
 from release_steps import ADJUSTER, OFFICER, day, person
 from support import evaluators, flagged, regions, settlement_network
 from support.log_senders import write
-from support.network import Network, bundles, check, wait_for
+from support.network import ACCEPT, Network, bundles, check, wait_for
 
 Question = tuple[str, list[str], str | None]  # profile, command, member of the answer
 HOSPITAL, CLERK, DOCTOR, SECURITY = "hospital-b", "hospital-b-registrar", "hospital-b-doctor", "hospital-a-security"
@@ -35,9 +35,9 @@ def bill_for_two_payers(number: int, amount: float) -> dict[str, Any]:
     return accounts.bill_of(number, TWO_PAYERS, amount, f"ZY-{number}")
 
 
-def first_stays(net: Network, full: str) -> str:
+def first_stays(net: Network, product: str) -> str:
     """Later steps change these stays, policies and records. Returns the policy that will end."""
-    policy, *_ = steps.enrol(net, full, [DEAD, TWO_PAYERS, MARKED, STOPPED])
+    policy, *_ = steps.enrol(net, product, [DEAD, TWO_PAYERS, MARKED, STOPPED])
     steps.enrol(net, net.publish(bundles.product("full-indemnity") | {"payer_rank": 50}, "insurer-b"), [DEAD, TWO_PAYERS], "insurer-b")
     net.equal_roots()
     for number, amount in ((60, 8000.0), (61, 5000.0)):
@@ -55,6 +55,8 @@ def erasure_rows(net: Network, of_person: str) -> list[dict[str, Any]]:
 
 def ask_for_erasure(net: Network, of_person: str) -> None:
     net.cli(OFFICER, "record", "erase", "--person", of_person, "--form", "SC-1")
+    wait_for("a clerk delivers the notice", 30,
+             lambda: "erasure" in [one["kind"] for one in net.cli(OFFICER, "notice", "deliver", "--person", of_person)["notices"]])
     wait_for("the time to object begins", 30, lambda: erasure_rows(net, of_person)[0]["reason"] != "notice")
 
 
@@ -68,17 +70,17 @@ def erasures(net: Network) -> list[Question]:
 
 def reopened_payer(net: Network, bill: dict[str, Any]) -> list[Question]:
     """The first stay frees 1,000.00 of the first payer's limit. So both payers decide again on the second stay, whose bill is unchanged."""
-    accounts.settle(net, bill, HOSPITAL)
+    accounts.settle(net, bill, HOSPITAL, corrects=1)
     wait_for("the later payer decides again", 90, lambda: of_payers(net, "granted_fen") == [300_000, 200_000])
     return [(CLERK, ["counter", "show", "ZY-61"], "payers")]
 
 
-def set_off(net: Network, full: str) -> list[Question]:
+def set_off(net: Network, product: str) -> list[Question]:
     """The bank has paid 3,000.00 too much, and the next stay sets off 1,000.00 of it. A repayment is booked too high."""
-    steps.enrol(net, full, [OVERPAID])
+    steps.enrol(net, product, [OVERPAID])
     net.equal_roots()
     first = steps.wait(net, steps.report(net, 62, OVERPAID, [("surgery", 5000.0, "A")], HOSPITAL), "paid", "closed")
-    accounts.post(net, CLERK, "/v1/counter/settle?refund=0&wait_ms=30000", accounts.bill_of(62, OVERPAID, 2000.0))
+    accounts.post(net, CLERK, "/v1/counter/settle?refund=0&bill_version=1&wait_ms=30000", accounts.bill_of(62, OVERPAID, 2000.0))
     second = steps.wait(net, steps.report(net, 63, OVERPAID, [("drug", 1000.0, "A")], HOSPITAL), "paid", "closed")
     (row,) = accounts.post(net, ADJUSTER, "/v1/claims/details", {"claims": [second]})["claims"]
     check(row["outcome"] == "set_off", f"the second stay: {row}")
@@ -87,24 +89,23 @@ def set_off(net: Network, full: str) -> list[Question]:
     return [(ADJUSTER, ["claim", "explain", claim], "decisions") for claim in (first, second)]
 
 
-def second_end_and_warning(net: Network, policy: str) -> list[Question]:
-    """The insurer that records the death gets no claim on the later stay, so the hospital warns the other one."""
+def second_end(net: Network, policy: str) -> list[Question]:
+    """The insurer that records the death gets no claim on the later stay, and the other one learns of it from the bureau's register."""
     for reason, last_day in (("request", day(100)), ("death", day(-1))):
-        (net.root / "end.json").unlink()
         steps.by_officer(net, "end", policy, "--reason", reason, "--last-day", last_day, "--form", f"S-{last_day}")
-    net.cli(CLERK, "discharge", write(net, "dead.json", json.dumps(accounts.bill_of(64, DEAD, 700.0))), "--anyway")
-    wait_for("the warning opens a case", 60,
+    net.cli(CLERK, "discharge", write(net, "dead.json", json.dumps(accounts.bill_of(64, DEAD, 700.0))), ACCEPT)
+    wait_for("the death opens a case", 60,
              lambda: "possible_death" in [one["case"] for one in net.cli("insurer-b-adjuster", "claim", "cases")["cases"]])
     return [(ADJUSTER, ["policy", "show", policy], None), ("insurer-b-adjuster", ["claim", "cases"], "cases")]
 
 
 def emergency_access(net: Network) -> list[Question]:
-    record = evaluators.put_record(net, UNCONSCIOUS)["record"]
-    opened = net.cli(DOCTOR, "record", "request", record, "--person", UNCONSCIOUS, "--emergency", "昏迷")
+    record = evaluators.put_record(net, UNCONSCIOUS, HOSPITAL)["record"]
+    opened = net.cli("hospital-a-doctor", "record", "request", record, "--person", UNCONSCIOUS, "--emergency", "昏迷")
     check("content_base64" in opened, f"the record opens without a consent: {opened}")
     wait_for("the access waits for a review", 30,
-             lambda: "emergency" in [one["topic"] for one in net.cli("hospital-b-compliance", "risk", "list")["flags"]])
-    return [("bureau-auditor", ["audit", "emergencies"], "hospitals"), ("hospital-b-compliance", ["risk", "list"], "flags")]
+             lambda: "emergency" in [one["topic"] for one in net.cli("hospital-a-compliance", "risk", "list")["flags"]])
+    return [("bureau-auditor", ["audit", "emergencies"], "hospitals"), ("hospital-a-compliance", ["risk", "list"], "flags")]
 
 
 def risk_flags(net: Network) -> list[Question]:
@@ -127,7 +128,7 @@ def laboratory(net: Network) -> list[Question]:
 
 
 def exported_stay(net: Network) -> list[Question]:
-    """The patient's home region runs only for this step, and is not stored."""
+    """Of hospital A, since a clearing centre exports nothing. The patient's home region runs only for this step, and is not stored."""
     home = regions.Region(net.programs, regions.HOME, "Home", 1, {regions.OFFICE: "hospital+pharmacy"})
     try:
         home.net.configure(regions.OFFICE, region_office="true")
@@ -136,25 +137,25 @@ def exported_stay(net: Network) -> list[Question]:
         chain = json.loads(net.profile(OFFICER).read_text(encoding="utf-8"))["chain_id"]
         home.publish_directory(home.entry, {"code": regions.AWAY, "name": "Here", "chain_id": chain})
         net.cli(OFFICER, "catalog", "publish", home.net.root / "regions.json")
-        wait_for("the hospital has the directory", 60, lambda: net.cli(CLERK, "region", "list", fine=None).get("regions"))
+        wait_for("the hospital has the directory", 60, lambda: net.cli(steps.CLERK, "region", "list", fine=None).get("regions"))
         home.enrol("insurer-0", settlement_network.publish_examples(home, ["indemnity"])["insurer-0"], [VISITOR], day(), day(30))
         home.follow(regions.OFFICE, "insurer-0")
         bill = write(net, "visitor.json", json.dumps(accounts.bill_of(68, VISITOR, 4000.0, "ZY-68")))
-        split = net.cli(CLERK, "counter", "settle", bill, "--region", regions.HOME, "--form", "Y-1", "--wait-ms", 30000)
+        split = net.cli(steps.CLERK, "counter", "settle", bill, "--region", regions.HOME, "--form", "Y-1", "--wait-ms", 30000)
         check(split["complete"] and split["payers"][0]["pays_fen"], f"the home region pays: {split}")
-        net.cli(CLERK, "counter", "leave", "ZY-68", "--paid", f"{split['due_now_fen'] / 100:.2f}")
-        net.cli(CLERK, "region", "account", "--month", day()[:7])
+        net.cli(steps.CLERK, "counter", "leave", "ZY-68", "--paid", f"{split['due_now_fen'] / 100:.2f}")
+        net.cli(steps.CLERK, "region", "account", "--month", day()[:7])
     finally:
         home.close()
-    return [(CLERK, ["region", "list"], "regions"), (CLERK, ["counter", "show", "ZY-68"], "payers")]
+    return [(steps.CLERK, ["region", "list"], "regions"), (steps.CLERK, ["counter", "show", "ZY-68"], "payers")]
 
 
 def several_join(net: Network, port: int) -> list[Question]:
-    """Their nodes never start."""
+    """Their nodes never start, so the network takes no product of format 4 afterwards."""
     names = ["east", "west"]
     cards = [net.cli(SECURITY, "keys", "new", net.root / name, "--short-name", name, "--name", name, "--kind", "insurer", "--observer",
                      "--host", "127.0.0.1", "--mesh-port", port + 2 * at, "--api-port", port + 2 * at + 1, "--joins", net.genesis,
-                     "--test-keystores")["card"] for at, name in enumerate(names)]
+                     "--region", regions.AWAY, "--test-keystores")["card"] for at, name in enumerate(names)]
     evaluators.vote(net, "--add", *cards)
     wait_for("one vote admits both", 60, lambda: set(names) <= {one["name"] for one in net.cli(SECURITY, "gov", "nodes")["institutions"]})
     return [(SECURITY, ["gov", "nodes"], "institutions")]

@@ -2,7 +2,8 @@
 written down, and both verifiers accept its evidence. An old one refuses business, and reaches protocol version 4 by `gov upgrade`.
 Then its open claims end, nothing is paid twice, and a new claim is paid.
 
---release NAME names a folder of tests/golden, or with --shared 1 of the shared test data. --kills 1 kills nodes during their migrations, and at each step of the upgrade."""
+--release NAME names a folder of tests/golden, or with --shared 1 of the shared test data. --network NAME names an archive there; the default
+is that of --consensus. --kills 1 kills nodes during their migrations, and at each step of the upgrade."""
 
 import contextlib
 import datetime
@@ -169,7 +170,7 @@ def end_open_claims(net):
 
             if is_in("waiting_paper"):
                 net.cli(f"{insurer}-adjuster", "claim", "to-person", claim)
-            wait_for(f"claim {claim} moves on", 90, lambda: is_in("in_review", *ENDED))
+            wait_for(f"claim {claim} moves on", 90, lambda: is_in("in_review", "decided", *ENDED))
             if is_in("in_review"):
                 rule_on(net, insurer, claim)
 
@@ -225,9 +226,9 @@ def test(make, options):
     if options.shared and not folder.is_dir():
         print(f"not run: {folder} is missing")
         return network.SKIPPED
-    net = make()
-    known, clock = stored_networks.return_to(net, folder, options.consensus)
-    name = f"{'shared' if options.shared else 'golden'} {options.release} {options.consensus}"
+    net, stored = make(), options.network or options.consensus
+    known, clock = stored_networks.return_to(net, folder, stored)
+    name = f"{'shared' if options.shared else 'golden'} {options.release} {stored}"
     if name in stored_work.BEFORE_THE_START:
         stored_work.BEFORE_THE_START[name](net, known)
     if options.kills:
@@ -236,7 +237,7 @@ def test(make, options):
     recompute_payouts(net)
     answers = known.get("answers", [])
     same_answers(net, [one for one in answers if one["command"][0] != "counter"])
-    if (amounts := folder / f"{options.consensus}.amounts.json").exists():
+    if (amounts := folder / f"{stored}.amounts.json").exists():
         same_amounts(net, amounts)
     prove(net, known["claims"][0], "stored")
     checkpoint = net.root / "checkpoint.json"
@@ -248,6 +249,8 @@ def test(make, options):
     upgrade(net, version, options.kills)
     # A split needs version 4. It is incomplete while an insurer decides a recomputed year again.
     same_answers(net, [one for one in answers if one["command"][0] == "counter"], within_s=60)
+    if name in stored_work.BEFORE_CLAIMS_END:
+        stored_work.BEFORE_CLAIMS_END[name](net, known)
     end_open_claims(net)
     pay_no_order_twice(net, before, known)
     check_journals(net)
@@ -263,4 +266,4 @@ def test(make, options):
 
 
 if __name__ == "__main__":
-    network.main(test, release="", shared=0, kills=0)
+    network.main(test, release="", network="", shared=0, kills=0)

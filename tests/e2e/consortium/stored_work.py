@@ -3,15 +3,18 @@ tests/golden/README.md says what happened in each network."""
 
 import datetime
 import json
+import pathlib
 import shutil
 from typing import Any
 
 from claims import accounts
 from support import evaluators, insured_stays, network
 from support.dashboard import counted
+from support.log_senders import write
 from support.network import Network, bundles, check, wait_for
 
-CLERK = "hospital-a-registrar"
+CLERK, ADJUSTER = "hospital-a-registrar", "insurer-a-adjuster"
+CENTRE = "hospital-b-registrar"  # since release 0.5, hospital B is also a clearing centre
 
 
 def pay_under_old_policy(net, known):
@@ -120,12 +123,58 @@ def leave_no_plain_files(net: Network, _known: dict[str, Any]) -> None:
     check(not left, f"{len(left)} files are still unencrypted, such as {left[:1]}")
 
 
+def end_doubt(net: Network, _known: dict[str, Any]) -> None:
+    """The clerk discards the second bill of a stay, so the insurer can decide on the first."""
+    (task,) = net.cli(CENTRE, "task", "list", "--kind", "order_unknown")["tasks"]
+    net.cli(CENTRE, "task", "answer", task["id"], "--choice", "discard", "--accept", net.cli(CENTRE, "task", "show", task["id"])["fingerprint"])
+
+
+def settle_draft(net: Network, _known: dict[str, Any]) -> None:
+    draft = net.cli(CENTRE, "counter", "preview", "--draft", "ZY-70")["draft_id"]
+    split = net.cli(CENTRE, "counter", "settle", "--draft", draft, "--wait-ms", 30000)
+    check(split["payers"][0]["pays_fen"] == 60_000, f"the old draft is paid: {split}")
+
+
+def use_shared_deductibles(net: Network, known: dict[str, Any]) -> None:
+    """Of 1,000.00 each, the mother has used 600.00, and the child 700.00 under its birth certificate."""
+    paid = [accounts.settle(net, accounts.bill_of(number, known[who], 900.0), "hospital-b") for number, who in ((102, "father"), (103, "newborn"))]
+    check(paid == [50_000, 60_000], f"the rest of each deductible counts: {paid}")
+
+
+def pay_heir(net: Network, known: dict[str, Any]) -> None:
+    (task,) = net.cli(ADJUSTER, "task", "list", "--kind", "possible_death")["tasks"]
+    policy, heir = net.cli(ADJUSTER, "claim", "show", task["subject"])["policy"], write(net, "heir.txt", known["heir"])
+    for profile in ("insurer-a-registrar", ADJUSTER):
+        net.cli(profile, "policy", "payee", policy, "--person-file", heir, "--form", "G-2")
+    wait_for("the held order is paid", 60, lambda: net.cli(ADJUSTER, "claim", "show", task["subject"])["state"] in ("paid", "closed"))
+
+
+def settle_at_outlet(net: Network, known: dict[str, Any]) -> None:
+    bill = write(net, "bill.json", json.dumps(accounts.bill_of(104, known["at_outlet"], 200.0)))
+    split = json.loads(net.run(net.programs.cli, "--profile", net.directory / "outlet" / "outlet.json", "--json", "counter", "settle", bill,
+                               "--wait-ms", 30000).stdout)
+    check(split["payers"][0]["pays_fen"] == 20_000, f"the outlet's key still counts: {split}")
+
+
+def accept_invoice(net: Network, known: dict[str, Any]) -> None:
+    (invoice,) = (one["invoice"] for one in net.cli(CENTRE, "invoice", "list", "--waiting")["invoices"])
+    (scan,) = net.cli(CENTRE, "invoice", "show", invoice, "--output", net.root / "scans")["files"]
+    check(pathlib.Path(scan).read_bytes() == b"%PDF-1.7\nwaits", "the scan is the one that was handed in")
+    bill = write(net, "bill.json", json.dumps(accounts.bill_of(105, known["traveller"], 450.0)))
+    (claim,) = net.cli(CENTRE, "invoice", "accept", invoice, "--bill", bill, "--checked", "CY-2")["claims"]
+    wait_for("the invoice is paid", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] in ("paid", "closed"))
+
+
 OF_VERSION_3 = (count_old_claims, correct_old_stay, use_opening_balance, settle_old_month, use_letter_and_code)
 OF_VERSION_4 = (replay_old_year, set_off_the_rest, finish_erasure)
+OF_RELEASE_5 = (settle_draft, use_shared_deductibles, pay_heir, settle_at_outlet, accept_invoice)
+NETWORKS_OF_5 = [f"golden 0.5 {name}" for name in ("pbft", "raft", "sm")]
+BEFORE_CLAIMS_END = dict.fromkeys(NETWORKS_OF_5, end_doubt)
 BEFORE_THE_START = {"golden version4 pbft": leave_notices, "golden version4 raft": fetch_notices}
 ON_VERSION_4 = {
     "golden 91201db pbft": (pay_under_old_policy, use_letter_and_code, correct_final_payout),
     "golden version3 pbft": OF_VERSION_3,
     "golden version4 pbft": (check_plain_files, *OF_VERSION_3, *OF_VERSION_4),
     "golden version4 raft": OF_VERSION_4,
+    **dict.fromkeys(NETWORKS_OF_5, (*OF_VERSION_3, *OF_RELEASE_5, *OF_VERSION_4)),
     "shared dbe27630 pbft": (leave_no_plain_files,)}

@@ -22,18 +22,18 @@ def unpack(net, archive):
     net.run("tar", "-xf", archive, "-C", net.root)
 
 
-def unpack_network(net, folder, consensus="pbft"):
+def unpack_network(net, folder, name="pbft"):
     """Makes the stored network that of `net`. Returns what its release has written down."""
-    archive, = folder.glob(f"{consensus}.tar.*")
+    archive, = folder.glob(f"{name}.tar.*")
     net.run("tar", "-xf", archive, "-C", net.root, "--one-top-level=stored")
     net.directory, = (net.root / "stored").iterdir()
     net.genesis = net.directory / "genesis.json"
-    return json.loads((folder / f"{consensus}.claims.json").read_text(encoding="utf-8"))
+    return json.loads((folder / f"{name}.claims.json").read_text(encoding="utf-8"))
 
 
-def return_to(net, folder, consensus="pbft"):
+def return_to(net, folder, name="pbft"):
     """Also sets the clocks to the minute after the network ended. Returns what was written down, and the clock."""
-    known = unpack_network(net, folder, consensus)
+    known = unpack_network(net, folder, name)
     ended_s = (known.get("ended_ms") or max(claim["filed_ms"] for claim in known["claims"]) + 600_000) / 1000
     day = datetime.datetime.fromtimestamp(ended_s, bundles.ZONE).date()
     bundles.today = lambda: day
