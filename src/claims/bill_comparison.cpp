@@ -99,8 +99,9 @@ bool is_same_period(const BillOutline& a, const BillOutline& b) {
 /// A further invoice of a visit has its start. So may a visit to a second department, and only a
 /// person can tell them apart.
 bool may_be_one_visit(const BillOutline& a, const BillOutline& b) {
-  return a.kind == b.kind && a.from == b.from &&
-         (a.reporter == b.reporter || (a.has_times && b.has_times));
+  if (a.kind != b.kind) return false;
+  if (a.has_times && b.has_times) return a.from == b.from;
+  return a.reporter == b.reporter && a.first_day == b.first_day;
 }
 
 }  // namespace

@@ -277,6 +277,9 @@ TEST_CASE("two ordinary visits may be one if they share an invoice or their star
   CHECK(signs_of_copy(outline(visit), outline(second)).empty());
   second.hospital = 1;
   CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::overlap});
+  second.from = at(0, 9);
+  second.to = at(0, 10);
+  CHECK(signs_of_copy(outline(visit), outline(second)) == Signs{CopySign::overlap});
   second.from = second.to = at(1, 0);
   CHECK(signs_of_copy(outline(visit), outline(second)).empty());
 }

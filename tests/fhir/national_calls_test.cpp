@@ -91,7 +91,7 @@ TEST_CASE("national calls: the name is that of the valid settlement", "[national
 
 TEST_CASE("national calls: a newborn is refused under a parent's number", "[national]") {
   json file = calls(4);
-  file[3]["output"]["setlinfo"]["brdy"] = "1988-06-15";
+  file[3]["output"]["setlinfo"]["brdy"] = GENERATE("1988-06-15", "582307200000");
   CHECK(encode(stay_in(file.dump()).payload) == encode(stay_in(calls(4).dump()).payload));
   file[3]["output"]["setlinfo"]["brdy"] = GENERATE("2026-03-23", "20260323");
   check_refused(file, "that of a child");

@@ -225,7 +225,8 @@ def reissued_invoices(net):
     passes(net, with_two(3, 700, of_two_periods))
     passes(net, with_two(4, 100, lambda *_: None))
     is_stopped(net, with_two(5, 700, dated_anew), "invoices_overlap")
-    passes(net, with_two(6, 650, dated_anew))
+    is_stopped(net, with_two(6, 701, dated_anew), "invoices_overlap")
+    passes(net, with_two(7, 300, dated_anew))
 
 
 def interim_bills(net):

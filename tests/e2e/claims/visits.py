@@ -117,6 +117,15 @@ def other_products_get_no_claim(net):
     expect(net, split["number"], reversed=True, visit=True, patient_pays_fen=0)
 
 
+def visit_in_two_parts(net):
+    """Each part alone is below the deductible."""
+    first, second = visit(BOTH, "05-04", 90), visit(BOTH, "05-04", 95)
+    bundles.resources(second, "Encounter")[0]["period"] = bundles.resources(first, "Encounter")[0]["period"]
+    expect(net, send(net, first)["encounter"], pays_fen=0)
+    claim, = send(net, second)["claims"]
+    wait_for("an adjuster gets the second part", 40, lambda: net.cli("insurer-a-adjuster", "claim", "show", claim["claim"])["state"] == "in_review")
+
+
 def check_not_covered(net, *command):
     answer = net.cli(CLERK, "counter", *command, fine=(3,))
     check(answer["node_code"] == "not_covered", f"counter {command[0]}: {answer}")
@@ -241,7 +250,7 @@ def test(make, options):
         net.enrol([STAYS_ONLY, BOTH], "insurer-b", net.publish(bundles.product("counter-city"), "insurer-b"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 7, 1))
         for story in (visits_are_counted, daily_limits_at_the_counter, other_products_get_no_claim, national_calls, product_is_away,
-                      visits_without_cover, cancellations_outlast_missing_consent, special_visit_keeps_waiting, visitor_counts_once):
+                      visits_without_cover, cancellations_outlast_missing_consent, special_visit_keeps_waiting, visitor_counts_once, visit_in_two_parts):
             story(net)
             print(f"{story.__name__}: ok", flush=True)
 

@@ -279,6 +279,8 @@ TEST_CASE("statements as banks write them", "[month end]") {
   refuses("流水号,金额\n2.02603E+17,-5\n", "has rounded the reference");
   CHECK(lines_of("流水号,币种,金额\nA1,人民币,-1200.5\nA2,cny,300\n") == both);
   refuses("流水号,币种,金额\nA1,CNY,-5\nA2,USD,-6\n", "line 3: the currency is not");
+  refuses("Reference,Debit (USD),Credit (USD)\nA1,5,\n", "the currency is not");
+  CHECK(lines_of("Reference,Amount (CNY)\nA1,-1200.5\nA2,300\n") == both);
   refuses("Reference,Currency,Amount\nA1,JPY,-5\n", "the currency is not");
   refuses("流水号,金额（万元）\nA1,-5\n", "another unit");
   refuses("流水号,金额,交易状态\nA1,-5,成功\nA2,-6,失败\n", "has a status");

@@ -301,9 +301,10 @@ Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& op
     const std::string written = field_of(invoice.settlement, "psn_name");
     if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
     // The checks of the number need only the year.
-    const std::string year = field_of(invoice.settlement, "brdy").substr(0, 4);
-    if (parse_number(year) >= 1000U && !invoice.is_cancelled)
-      birth = R"(,"birthDate":)" + json_quoted(year);
+    const std::string born = field_of(invoice.settlement, "brdy");
+    const bool is_date = born.size() == 8 || born.find_first_not_of("0123456789") == 4;
+    if (is_date && parse_number(born.substr(0, 4)) >= 1000U && !invoice.is_cancelled)
+      birth = R"(,"birthDate":)" + json_quoted(born.substr(0, 4));
   }
   const contracts::PersonId person = identifier_of(number, options.person_id_systems);
   return fmt::format(R"({{"resourceType":"Patient","id":"patient",)"

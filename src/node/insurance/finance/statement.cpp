@@ -7,7 +7,9 @@
 
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
+#include "core/text.h"
 #include "formats/fhir/json_tree.h"
+#include "formats/fhir/money.h"
 #include "formats/input/table_cells.h"
 #include "formats/input/table_words.h"
 #include "node/insurance/pricing/bill_table.h"
@@ -49,8 +51,8 @@ const std::array<ColumnTitles, kColumns>& column_titles() {
         "TRANSACTIONID",
         "REF"}},
       {"currency",
-       {"CURRENCY", "CCY", "币种", "币别", "货币", "交易币种", "账户币种", "币种名称", "币种代码",
-        "货币名称", "货币代码", "货币单位", "金额单位"}},
+       {"CURRENCY", "CURRENCYCODE", "CCY", "币种", "币别", "货币", "交易币种", "账户币种",
+        "币种名称", "币种代码", "货币名称", "货币代码", "货币单位", "金额单位"}},
       {"debit",
        {"DEBIT", "DEBITAMOUNT", "借方发生额", "借方金额", "借方", "支出金额", "支出", "转出金额",
         "付款金额", "借方发生额/元", "PAIDOUT"}},
@@ -124,6 +126,10 @@ class StatementColumns {
       const bool is_money = column >= debit && column <= amount;
       places_[column] = sheet.use(column_titles()[column].meaning, std::move(found),
                                   is_money ? input::Holds::amount : input::Holds::text);
+      for (const std::size_t place : places_[column]) {
+        if (is_money && place < heading.size() && names_other_currency(heading[place]))
+          has_other_currency_ = true;
+      }
     }
     // "退票" in these says why money moved, not that the line is void.
     for (std::size_t i = 0; i < heading.size(); ++i) {
@@ -134,6 +140,7 @@ class StatementColumns {
 
   Result<void> check() const {
     if (places_[reference].empty()) return without_references();
+    if (has_other_currency_) return other_currency();
     if (has_sides() == !places_[amount].empty() ||
         std::any_of(places_.begin() + debit, places_.end(),
                     [](const auto& one) { return one.size() > 1; })) {
@@ -160,11 +167,7 @@ class StatementColumns {
       if (!is_empty(row.cell(place))) out.references.emplace_back(row.cell(place));
     }
     for (const std::size_t place : places_[currency]) {
-      if (is_own_currency(normalized(row.cell(place)))) continue;
-      return fail(Errc::bad_argument,
-                  fmt::format("the currency is not that of the books, {}; export only the account "
-                              "in that currency",
-                              currency_));
+      if (!is_own_currency(normalized(row.cell(place)))) return other_currency();
     }
     TRY(const std::int64_t paid, money(cell(row, debit)));
     TRY(const std::int64_t received, money(cell(row, credit)));
@@ -200,6 +203,21 @@ class StatementColumns {
            (input::has_any(text, {"CNY", "RMB", "人民币"}) || input::is_any(text, {"元", "156"}));
   }
 
+  /// As "debit (USD)" does.
+  bool names_other_currency(std::string_view title) const {
+    const std::string text = normalized(title);
+    const std::string_view note = trimmed(
+        std::string_view(text).substr(std::min(text.find_first_of("(["), text.size())), "()[]");
+    return fhir::is_currency_code(note) && !is_own_currency(note);
+  }
+
+  Error other_currency() const {
+    return fail(Errc::bad_argument,
+                fmt::format("the currency is not that of the books, {}; export only the account "
+                            "in that currency",
+                            currency_));
+  }
+
   Result<std::int64_t> money(std::string_view text) const {
     const std::string plain = normalized(text);
     if (is_empty(plain)) return 0;
@@ -212,6 +230,7 @@ class StatementColumns {
 
   std::string_view currency_;
   unsigned minor_digits_;
+  bool has_other_currency_ = false;
   std::array<std::vector<std::size_t>, kColumns> places_;
 };
 

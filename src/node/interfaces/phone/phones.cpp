@@ -1,5 +1,6 @@
 #include "node/interfaces/phone/phones.h"
 
+#include "contracts/calendar.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "crypto/random.h"
@@ -109,13 +110,16 @@ Result<void> Phones::log_use(const PhoneOwner& owner, std::string action, std::s
 }
 
 Result<Phones::Look> Phones::look_of(const PhoneOwner& owner, bool needs_newest_reports) {
-  Look out{steady_ms(), 0};
+  Look out{steady_ms(), 0,
+           contracts::civil_day(services_.clock(), services_.genesis.utc_offset_minutes)};
   for (const auto& source : contracts::stored_access_sources(services_.state())) {
     out.reports += source.last_number;
   }
   {
     const std::lock_guard lock(mutex_);
-    std::erase_if(looks_, [&](const auto& one) { return one.second.at_ms + kLookMs < out.at_ms; });
+    std::erase_if(looks_, [&](const auto& one) {
+      return one.second.at_ms + kLookMs < out.at_ms || one.second.day != out.day;
+    });
     const auto last = looks_.find(owner.key);
     if (last != looks_.end() && (!needs_newest_reports || last->second.reports == out.reports)) {
       return last->second;

@@ -83,6 +83,7 @@ class Phones {
   struct Look {
     std::uint64_t at_ms = 0;    ///< by the steady clock
     std::uint64_t reports = 0;  ///< on the chain before it
+    std::uint32_t day = 0;      ///< each day has its own entry
     std::optional<OperationOutcome> entry{};
     /// For all times. Each search may use up some of this hospital's share at the evaluators.
     std::optional<ReportedLists::List> reported{};

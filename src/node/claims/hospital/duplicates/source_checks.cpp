@@ -87,22 +87,40 @@ std::uint64_t charged_by_both(const InvoiceCharges& a, const InvoiceCharges& b, 
   return out;
 }
 
-/// An invoice is issued again to correct some of its codes, names, classes or amounts, so each of
-/// these counts alone. A small invoice that only adds to a large one must agree in two of them.
-bool bill_same_items(const InvoiceCharges& a, const InvoiceCharges& b, bool by_day) {
+struct SharedCharges {
+  std::uint64_t by_item = 0;
+  std::uint64_t by_amount = 0;
+};
+
+SharedCharges shared_charges(const InvoiceCharges& a, const InvoiceCharges& b, bool by_day) {
   const auto by_text = [&](std::string contracts::Item::*text) {
     return charged_by_both(a, b, by_day, [text](const contracts::Item& one) {
       const std::string key = normalized(one.*text);
       return key.empty() ? key : key + std::string(enum_name(one.catalogue_class));
     });
   };
-  const std::uint64_t by_item =
-      std::max(by_text(&contracts::Item::code), by_text(&contracts::Item::name));
-  const std::uint64_t by_amount = charged_by_both(a, b, by_day, [](const contracts::Item& one) {
-    return std::to_string(one.amount.value_or(0));
-  });
+  return {std::max(by_text(&contracts::Item::code), by_text(&contracts::Item::name)),
+          charged_by_both(a, b, by_day, [](const contracts::Item& one) {
+            return std::to_string(one.amount.value_or(0));
+          })};
+}
+
+/// An invoice is issued again to correct some of its codes, names, classes or amounts, so each of
+/// these counts alone. A small invoice that only adds to a large one must agree in two of them.
+bool bill_same_items(const InvoiceCharges& a, const InvoiceCharges& b) {
+  const auto [by_item, by_amount] = shared_charges(a, b, a.has_days && b.has_days);
   return std::max(by_item, by_amount) > std::max(a.sum, b.sum) / 2 ||
          std::min(by_item, by_amount) > std::min(a.sum, b.sum) / 2;
+}
+
+/// An invoice that is issued again can have new days, such as its own day for all its items.
+bool may_be_dated_anew(const InvoiceCharges& a, const InvoiceCharges& b) {
+  const auto has_one_day = [](const InvoiceCharges& one) {
+    return std::ranges::adjacent_find(one.items, std::ranges::not_equal_to(),
+                                      &contracts::Item::day) == one.items.end();
+  };
+  return (a.sum == b.sum || has_one_day(a) || has_one_day(b)) &&
+         shared_charges(a, b, /*by_day=*/false).by_item > std::max(a.sum, b.sum) / 2;
 }
 
 std::optional<std::pair<std::string, std::string>> find_overlap(const contracts::ClaimPayload& bill,
@@ -112,13 +130,11 @@ std::optional<std::pair<std::string, std::string>> find_overlap(const contracts:
   const std::vector<InvoiceCharges> all = charges_of(bill, source);
   for (std::size_t i = 0; i < all.size(); ++i) {
     for (std::size_t k = i + 1; k < all.size(); ++k) {
+      const InvoiceCharges &a = all[i], &b = all[k];
       // An outpatient can get the same treatment at each visit.
-      const bool may_share_days =
-          is_inpatient && !all[i].ends_before(all[k]) && !all[k].ends_before(all[i]);
-      // An invoice that is issued again can also have new days for its items.
-      const bool by_day =
-          all[i].has_days && all[k].has_days && !(may_share_days && all[i].sum == all[k].sum);
-      if ((by_day || may_share_days) && bill_same_items(all[i], all[k], by_day))
+      const bool may_share_days = is_inpatient && !a.ends_before(b) && !b.ends_before(a);
+      if (((may_share_days || (a.has_days && b.has_days)) && bill_same_items(a, b)) ||
+          (may_share_days && may_be_dated_anew(a, b)))
         return std::pair(bill.invoices[i].number, bill.invoices[k].number);
     }
   }

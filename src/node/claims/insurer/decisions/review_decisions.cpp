@@ -233,7 +233,10 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
   const std::optional<contracts::Decision>& standing = draft.file.settlement.standing;
   const std::uint64_t due = decision.granted();
   const bool falls = standing && due < standing->granted();
-  const bool counts = due > 0 || decision.before != decision.after;
+  // Two parts of a visit can each be below its deductible.
+  const bool is_covered_visit = draft.file.payload.kind() == contracts::BillKind::outpatient &&
+                                !contracts::expense_lines(decision).empty();
+  const bool counts = due > 0 || decision.before != decision.after || is_covered_visit;
   return comparison.is_duplicate() && counts && !falls;
 }
 
