@@ -43,6 +43,7 @@ def many_stays(persons, first_number=0):
     entries = []
     for number, person in enumerate(persons, first_number):
         entries += json.loads(text.replace("urn:uuid:0000", f"urn:uuid:{number + 1:04x}").replace("PERSON", person)
+                              .replace(bundles.made_up_name("PERSON"), bundles.made_up_name(person))
                               .replace("published-case", f"stay-{number}").replace("ZY-DEMO-00000", f"ZY-MANY-{number}")
                               .replace('"90000000"', f'"{91000000 + number}"')
                               .replace(json.dumps(bundles.period_of(0)), json.dumps(bundles.period_of(number))))

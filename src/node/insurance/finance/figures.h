@@ -111,7 +111,8 @@ Position position_at(const ClaimHistory& claim, TimeMs end);
 const WaitingAmount* wait_at(const ClaimHistory& claim, TimeMs end);
 
 /// What the year grants more if this claim is accepted after the waiting bills before it. A waiting
-/// bill replaces its claim's standing one. Returns: Errc::busy if `waiting` lacks the claim; the errors of contracts::replay().
+/// bill replaces its claim's standing one. Returns: Errc::busy if `waiting` lacks the claim; the
+/// errors of contracts::replay().
 Result<std::int64_t> rise_of_year(contracts::PolicyYear year,
                                   std::vector<contracts::YearBill> waiting, const ClaimId& claim);
 

@@ -92,7 +92,10 @@ bool has_other_name(const Services& services, const ReportedStays& reported,
   bool has_names = false;
   for (const EncounterId& id : reported.stays_of_person(asked)) {
     const auto stay = contracts::find_encounter(services.state(), id);
-    if (!stay || stay->invoices.empty()) continue;
+    if (!stay || stay->invoices.empty() ||
+        regions::are_of_two_providers(services, bill.encounter_number, id)) {
+      continue;
+    }
     const std::string name =
         name_on_bill(services, {stay->payload.record, stay->payload.version}, bill.person.value);
     if (is_same_name(name, discharge.patient_name)) return false;

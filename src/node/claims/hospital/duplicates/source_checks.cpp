@@ -113,13 +113,13 @@ bool bill_same_items(const InvoiceCharges& a, const InvoiceCharges& b) {
          std::min(by_item, by_amount) > std::min(a.sum, b.sum) / 2;
 }
 
-/// An invoice that is issued again can have new days, such as its own day for all its items.
+/// An invoice that is issued again can have its own day for all its items.
 bool may_be_dated_anew(const InvoiceCharges& a, const InvoiceCharges& b) {
   const auto has_one_day = [](const InvoiceCharges& one) {
     return std::ranges::adjacent_find(one.items, std::ranges::not_equal_to(),
                                       &contracts::Item::day) == one.items.end();
   };
-  return (a.sum == b.sum || has_one_day(a) || has_one_day(b)) &&
+  return (has_one_day(a) || has_one_day(b)) &&
          shared_charges(a, b, /*by_day=*/false).by_item > std::max(a.sum, b.sum) / 2;
 }
 
