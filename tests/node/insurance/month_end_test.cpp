@@ -236,7 +236,7 @@ TEST_CASE("premium is earned by days of cover", "[month end]") {
 /// "reference=amount;" for each line of March, or the error.
 std::string lines_of(std::string_view table, const std::string& columns = "") {
   const auto read =
-      read_statement(table, "s.csv", {.columns = columns}, kJanuary + 2, 480, "CNY", 2);
+      read_statement(table, "s.csv", {.columns = columns}, kJanuary + 2, 480, {"CNY", 2});
   if (!read) return read.error().context;
   std::string out;
   for (const StatementLine& one : read->lines) {

@@ -77,8 +77,8 @@ Result<v1::FinanceReconcile::Out> reconcile_upload(AccountAgent& accounts, const
   TRY(const Statement statement,
       read_statement(as_text(file), in.statement.name.value_or("statement"),
                      {in.table.columns, in.table.rows, in.table.sheet, in.table.encoding}, month,
-                     services.genesis.utc_offset_minutes, services.genesis.currency,
-                     services.genesis.minor_digits));
+                     services.genesis.utc_offset_minutes,
+                     {services.genesis.currency, services.genesis.minor_digits}));
   TRY(call.node.monitor.expect_blocks());
   TRY(services.access.record_question(call.member, "finance reconcile", in.month));
   TRY(std::vector<Booked> books, journal_of_month(services, month));

@@ -244,10 +244,9 @@ std::vector<std::string_view> statement_meanings() {
 
 Result<Statement> read_statement(std::string_view bytes, const std::string& name,
                                  const input::TableChoices& choices, std::uint32_t month,
-                                 int utc_offset_minutes, std::string_view own_currency,
-                                 unsigned minor_digits) {
+                                 int utc_offset_minutes, BookCurrency books) {
   TRY(input::Sheet sheet, open_statement(bytes, name, choices));
-  StatementColumns columns(sheet, own_currency, minor_digits);
+  StatementColumns columns(sheet, books.code, books.minor_digits);
   TRY(columns.check());
   Statement out;
   bool has_payment = false;

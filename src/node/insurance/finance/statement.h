@@ -21,12 +21,16 @@ struct Statement {
 /// What --columns can take a column for.
 std::vector<std::string_view> statement_meanings();
 
+struct BookCurrency {
+  std::string_view code;
+  unsigned minor_digits = 2;
+};
+
 /// Leaves out the lines of other months. Returns: Errc::bad_argument with the line or the missing
 /// column; the errors of input::Sheet.
 Result<Statement> read_statement(std::string_view bytes, const std::string& name,
                                  const input::TableChoices& choices, std::uint32_t month,
-                                 int utc_offset_minutes, std::string_view own_currency,
-                                 unsigned minor_digits);
+                                 int utc_offset_minutes, BookCurrency books);
 
 struct Booked {
   std::string reference{};  ///< empty if it is lost
