@@ -66,10 +66,10 @@ lossyStory('a person asks for an erasure, objects, asks again, and gets the proo
   await press(page, 'Cancel all that wait');
   await page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'images' }).waitFor();
   await press(page, 'Cancel these erasures');
-  await see(page, '1 task cancelled');
+  await see(page, '1 erasure cancelled');
   await page.getByLabel('Name to print').fill('王五');
   await page.emulateMedia({ media: 'print' });
-  for (const text of ['Name 王五', '1 task cancelled', /Printed by .* \d{4}-/]) await see(page, text);
+  for (const text of ['Name 王五', '1 erasure cancelled', /Printed by .* \d{4}-/]) await see(page, text);
   await page.emulateMedia({ media: 'screen' });
   await press(page, 'Show all records');
   await press(page, 'Choose all');
