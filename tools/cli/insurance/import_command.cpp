@@ -437,7 +437,7 @@ void add_import_command(CLI::App& policy_group, Context& context) {
       "Reads CSV or .xlsx by its headings: 身份证号, and optionally 姓名, 出生日期, 保费, 版本, "
       "生效日期,\n"
       "监护人身份证号, 缴费方式, 缴费人证件号, 增减, 区县. The whole list is checked first.\n"
-      "Exit code 1 if a line is refused. Repeating the command insures nobody twice.\n"
+      "The command exits with 1 if it refuses a line. A second run creates no duplicate policy.\n"
       "If a column or row is not known, a terminal asks, and a script needs --accept.\n\n"
       "Examples:\n"
       "  baolian policy import list.xlsx --product 9a… --from 2027-01-01 --to 2027-12-31\n"
